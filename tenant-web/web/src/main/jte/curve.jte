@@ -1,4 +1,4 @@
-@param com.jitrace.app.extension.ShownSection.Curve curve
+@param com.jitrace.app.extension.PackPageSection.Curve curve
 !{var drawing = new com.jitrace.app.web.template.CurveDrawing(curve);}
 <svg class="curve" viewBox="0 0 320 130" role="img" aria-label="${curve.label()}">
   @for(var level : drawing.levels())

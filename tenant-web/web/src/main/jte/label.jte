@@ -1,4 +1,4 @@
-@import com.jitrace.app.goods.context.LabelAddress.Selector
+@import com.jitrace.app.goods.context.ElectronicLabelAddress.Selector
 @param com.jitrace.app.goods.context.ElectronicLabelFinder.Editions editions
 @param com.jitrace.app.text.Texts text
 !{var label = editions.meant().orElse(editions.all().getFirst());}

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <faces-config xmlns="https://jakarta.ee/xml/ns/jakartaee" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
               xsi:schemaLocation="https://jakarta.ee/xml/ns/jakartaee https://jakarta.ee/xml/ns/jakartaee/web-facesconfig_4_0.xsd" version="4.0">
-  <factory><exception-handler-factory>com.jitrace.app.web.console.layout.UnavailableOnPages</exception-handler-factory></factory>
+  <factory><exception-handler-factory>com.jitrace.app.web.console.layout.UnavailableExceptionHandlerFactory</exception-handler-factory></factory>
   <application>
     <el-resolver>com.jitrace.app.web.console.list.MethodCacheResolver</el-resolver>
     <system-event-listener>

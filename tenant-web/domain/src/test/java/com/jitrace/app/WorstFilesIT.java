@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.exchange.epcis.format.EpcisDocument;
 import com.jitrace.app.exchange.epcis.format.EpcisException;
 import com.jitrace.app.goods.media.CleanPhoto;
-import com.jitrace.app.table.TableKind;
+import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.rules.WorstDocuments;
 import com.jitrace.rules.WorstPictures;
@@ -97,8 +97,8 @@ class WorstFilesIT {
     }
 
     public static final class SmallProcess {
-        private static final TableKind SALES =
-                new TableKind(TableKind.BYTES_MAX, 100_000, 50, Set.of("code", "region")::contains, cell -> false);
+        private static final ImportTableLimits SALES = new ImportTableLimits(
+                ImportTableLimits.BYTES_MAX, 100_000, 50, Set.of("code", "region")::contains, cell -> false);
 
         private SmallProcess() {}
 

@@ -27,7 +27,7 @@ import javax.imageio.ImageIO;
 record InputsWalk(FreshBrand site, OrganisationClient brand, Desk desk, List<String[]> codes) {
     private static final String JSON = "application/json";
 
-    /** The script gets all forms. The pages get some, because they share the reader of LabelTextTest. */
+    /** The script gets all forms. The pages get some, because they share the reader of ScannedLabelTextTest. */
     void eachFormNamesTheSameItem() throws IOException {
         String code = codes.getFirst()[2];
         String gtin = codes.getFirst()[1];

@@ -61,7 +61,7 @@ class PacksInContainerIT {
                         PackRunner.class,
                         PackDescription.class,
                         SystemClock.class)
-                .addClass("com.jitrace.app.extension.PackAnswerTooLargeException")
+                .addClass("com.jitrace.app.extension.AnswerTooLarge")
                 .addAsWebInfResource(EmptyAsset.INSTANCE, "beans.xml")
                 .addAsResource(file(root, "tenant-web/domain/src/main/resources/weld.properties"))
                 .addAsLibraries(

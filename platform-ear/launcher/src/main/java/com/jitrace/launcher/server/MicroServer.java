@@ -33,7 +33,7 @@ public final class MicroServer implements AutoCloseable {
     private static final Pattern PACKS =
             Pattern.compile("\"name\"\\s*:\\s*\"packs\"[^{}]*(?:\"data\"\\s*:\\s*)?(\\{[^{}]*\\}|\\})");
     /** The application's exception for databases on which it must not run. */
-    private static final Pattern REFUSED = Pattern.compile("StartRefused: (.+)");
+    private static final Pattern REFUSED = Pattern.compile("StartRefusedException: (.+)");
 
     /** What does not change by waiting: the node has halted, or the key file is not the right one. */
     private static final Pattern NEVER_READY =

@@ -12,11 +12,11 @@ import java.util.stream.Stream;
  */
 public final class BrandPacks {
     private final List<PackDescription> installed;
-    private final List<PackChoice> choices;
+    private final List<BrandPackSettings> choices;
     private final OwnRules own;
     private final List<EnabledPack> enabled;
 
-    BrandPacks(List<PackDescription> installed, List<PackChoice> choices, OwnRules own) {
+    BrandPacks(List<PackDescription> installed, List<BrandPackSettings> choices, OwnRules own) {
         this.installed = installed;
         this.choices = choices;
         this.own = own;
@@ -42,12 +42,12 @@ public final class BrandPacks {
         return enabled.stream().filter(one -> one.pack().concerns(product)).toList();
     }
 
-    public Optional<PackChoice> choice(String pack) {
+    public Optional<BrandPackSettings> choice(String pack) {
         return choices.stream().filter(choice -> choice.pack().equals(pack)).findFirst();
     }
 
     /** Switched on, but no longer installed. */
-    public List<PackChoice> missing() {
+    public List<BrandPackSettings> missing() {
         return choices.stream()
                 .filter(choice -> choice.enabled()
                         && installed.stream().noneMatch(pack -> pack.id().equals(choice.pack())))
@@ -59,12 +59,13 @@ public final class BrandPacks {
         String id = name.split("\\.", 2)[0];
         return !id.equals(OwnRules.PACK)
                 && installed.stream().noneMatch(pack -> pack.id().equals(id))
-                && choice(id).map(PackChoice::enabled).orElse(true);
+                && choice(id).map(BrandPackSettings::enabled).orElse(true);
     }
 
     public List<PackDescription> notSwitchedOff() {
         return installed.stream()
-                .filter(pack -> choice(pack.id()).map(PackChoice::enabled).orElse(true))
+                .filter(pack ->
+                        choice(pack.id()).map(BrandPackSettings::enabled).orElse(true))
                 .toList();
     }
 
@@ -73,15 +74,15 @@ public final class BrandPacks {
     }
 
     /** The fields whose values a product can take. */
-    public List<FieldSet> productFields() {
+    public List<PackFieldSet> productFields() {
         return withOwn(notSwitchedOff().stream(), PackDescription::productFields);
     }
 
-    public List<FieldSet> lotFields() {
+    public List<PackFieldSet> lotFields() {
         return withOwn(enabled.stream().map(EnabledPack::pack), PackDescription::lotFields);
     }
 
-    private List<FieldSet> withOwn(Stream<PackDescription> packs, Function<PackDescription, FieldSet> fields) {
+    private List<PackFieldSet> withOwn(Stream<PackDescription> packs, Function<PackDescription, PackFieldSet> fields) {
         return Stream.concat(packs, Stream.of(own.inputs()))
                 .map(fields)
                 .filter(set -> !set.attributes().isEmpty())

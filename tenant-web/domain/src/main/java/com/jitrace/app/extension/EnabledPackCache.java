@@ -25,7 +25,7 @@ public class EnabledPackCache {
     private final Databases databases;
     private final QueryCache cache;
     private final RuleSetRepository ruleSets;
-    private final PackChoiceRepository packChoiceRepository;
+    private final BrandPackSettingsRepository brandPackSettingsRepository;
 
     @Inject
     EnabledPackCache(
@@ -33,12 +33,12 @@ public class EnabledPackCache {
             Databases databases,
             QueryCache cache,
             RuleSetRepository ruleSets,
-            PackChoiceRepository packChoiceRepository) {
+            BrandPackSettingsRepository brandPackSettingsRepository) {
         this.ruleSets = ruleSets;
         this.installed = installed;
         this.databases = databases;
         this.cache = cache;
-        this.packChoiceRepository = packChoiceRepository;
+        this.brandPackSettingsRepository = brandPackSettingsRepository;
     }
 
     /** Call it outside a transaction. */
@@ -53,7 +53,7 @@ public class EnabledPackCache {
                 List.of(),
                 () -> new BrandPacks(
                         installed.all(),
-                        packChoiceRepository.all(),
+                        brandPackSettingsRepository.all(),
                         ruleSets.inForce().map(OwnRules::of).orElse(OwnRules.NONE)));
     }
 

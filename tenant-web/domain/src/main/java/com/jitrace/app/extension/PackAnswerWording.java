@@ -37,14 +37,14 @@ final class PackAnswerWording {
 
     static String atMost(int charactersMax, String text) {
         if (text.length() > charactersMax) {
-            throw new PackAnswerTooLargeException(text.length() + " characters, at most " + charactersMax);
+            throw new AnswerTooLarge(text.length() + " characters, at most " + charactersMax);
         }
         return text;
     }
 
-    List<ShownSection> sections(List<Section> sections) {
+    List<PackPageSection> sections(List<Section> sections) {
         return PackRunner.atMost(SECTIONS_MAX, sections).stream()
-                .map(section -> new ShownSection(
+                .map(section -> new PackPageSection(
                         say(Phrase.key(section.titleKey())),
                         texts.language().toLanguageTag(),
                         PackRunner.atMost(ROWS_MAX, section.blocks()).stream()
@@ -72,7 +72,7 @@ final class PackAnswerWording {
         return switch (phrase) {
             case Phrase.Day day -> day.day().toString();
             case Phrase.Value value
-            when AttributeValues.choices(value.attribute()).isEmpty() -> say(Phrase.of(value.value()));
+            when AttributeValueNormaliser.choices(value.attribute()).isEmpty() -> say(Phrase.of(value.value()));
             default -> say(phrase);
         };
     }
@@ -91,20 +91,20 @@ final class PackAnswerWording {
         };
         rows += count;
         if (rows > ROWS_MAX) {
-            throw new PackAnswerTooLargeException("more than " + ROWS_MAX + " rows");
+            throw new AnswerTooLarge("more than " + ROWS_MAX + " rows");
         }
         return count > 0;
     }
 
-    private ShownSection.Block block(Section.Block block) {
+    private PackPageSection.Block block(Section.Block block) {
         return switch (block) {
-            case Section.Paragraph paragraph -> new ShownSection.Paragraph(say(paragraph.text()));
+            case Section.Paragraph paragraph -> new PackPageSection.Paragraph(say(paragraph.text()));
             case Section.Rows list ->
-                new ShownSection.Rows(list.rows().stream()
+                new PackPageSection.Rows(list.rows().stream()
                         .map(row -> new LabelledValue(say(row.label()), say(row.value())))
                         .toList());
             case Section.Table table ->
-                new ShownSection.Grid(
+                new PackPageSection.Grid(
                         table.columnKeys().stream()
                                 .map(key -> say(Phrase.key(key)))
                                 .toList(),
@@ -112,7 +112,7 @@ final class PackAnswerWording {
                                 .map(row -> row.stream().map(this::say).toList())
                                 .toList());
             case Section.Chart chart ->
-                new ShownSection.Curve(
+                new PackPageSection.Curve(
                         texts.label(chart.measure()),
                         chart.measure().unit().map(Unit::symbol).orElse(""),
                         chart.points().stream()
@@ -120,7 +120,7 @@ final class PackAnswerWording {
                                 .sorted(Comparator.comparing(Section.Point::at))
                                 .toList(),
                         chart.limits().stream().map(PackAnswerWording::drawable).toList());
-            case Section.Link link -> new ShownSection.Anchor(say(link.text()), counted(link.address()));
+            case Section.Link link -> new PackPageSection.Anchor(say(link.text()), counted(link.address()));
         };
     }
 
@@ -140,7 +140,7 @@ final class PackAnswerWording {
     private String counted(String text) {
         characters += text.length() + 1L;
         if (characters > CHARACTERS_MAX) {
-            throw new PackAnswerTooLargeException("more than " + CHARACTERS_MAX + " characters");
+            throw new AnswerTooLarge("more than " + CHARACTERS_MAX + " characters");
         }
         return text;
     }

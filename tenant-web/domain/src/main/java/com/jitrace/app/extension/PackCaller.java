@@ -49,7 +49,7 @@ public class PackCaller {
     }
 
     /** The problems of a product's values, by {@code pack.attribute}. Values that the pack fails to check are not taken. */
-    public List<Problem> checkProduct(FieldSet fields, Map<String, String> named) {
+    public List<Problem> checkProduct(PackFieldSet fields, Map<String, String> named) {
         PackDescription pack = fields.pack();
         List<Problem> single = fields.problems(named);
         if (!single.isEmpty() || pack.isOwn()) {
@@ -78,9 +78,9 @@ public class PackCaller {
                         NOT_CHECKED)));
     }
 
-    /** The same, with the {@link ReleaseRules} for an item that had no release. */
+    /** The same, with the {@link PackReleaseRules} for an item that had no release. */
     public List<PackFinding> checkStepAndRelease(PackItem item, ProcessStep step) {
-        return ReleaseRules.withImpliedRelease(item, step).stream()
+        return PackReleaseRules.withImpliedRelease(item, step).stream()
                 .flatMap(one -> checkStep(item, one).stream())
                 .distinct()
                 .toList();
@@ -123,7 +123,7 @@ public class PackCaller {
     }
 
     /** @param languages the reader's, best first */
-    public List<ShownSection> consumerSections(PackItem item, List<Locale> languages) {
+    public List<PackPageSection> consumerSections(PackItem item, List<Locale> languages) {
         return call(
                         item,
                         "consumerSections",
@@ -132,7 +132,7 @@ public class PackCaller {
     }
 
     /** Empty when the pack fails. */
-    public Optional<List<ShownSection>> electronicLabel(PackItem item, List<Locale> languages) {
+    public Optional<List<PackPageSection>> electronicLabel(PackItem item, List<Locale> languages) {
         return call(
                 item,
                 "electronicLabel",

@@ -15,14 +15,16 @@ import org.hibernate.Session;
 public class PackCursorRepository {
 
     private final Session session;
-    private final PackChoiceRepository packChoiceRepository;
+    private final BrandPackSettingsRepository brandPackSettingsRepository;
     private final ItemEventRepository itemEventRepository;
 
     @Inject
     PackCursorRepository(
-            Session session, PackChoiceRepository packChoiceRepository, ItemEventRepository itemEventRepository) {
+            Session session,
+            BrandPackSettingsRepository brandPackSettingsRepository,
+            ItemEventRepository itemEventRepository) {
         this.session = session;
-        this.packChoiceRepository = packChoiceRepository;
+        this.brandPackSettingsRepository = brandPackSettingsRepository;
         this.itemEventRepository = itemEventRepository;
     }
 
@@ -57,7 +59,7 @@ public class PackCursorRepository {
     public void follow(PackFile own, long leafIndex) {
         if (!own.rules().isEmpty()
                 || own.steps().stream().anyMatch(StepDefinition::hasLimits)
-                || packChoiceRepository.all().stream().anyMatch(PackChoice::enabled)) {
+                || brandPackSettingsRepository.all().stream().anyMatch(BrandPackSettings::enabled)) {
             Sql.of(
                             "INSERT INTO pack_cursor (id, leaf_index, part) VALUES (1, ?, ?) ON DUPLICATE KEY UPDATE id = id",
                             leafIndex,

@@ -125,21 +125,21 @@ public record PackDescription(
                 .findFirst();
     }
 
-    public FieldSet productFields() {
-        return new FieldSet(this, productAttributes);
+    public PackFieldSet productFields() {
+        return new PackFieldSet(this, productAttributes);
     }
 
-    public FieldSet lotFields() {
-        return new FieldSet(this, lotAttributes);
+    public PackFieldSet lotFields() {
+        return new PackFieldSet(this, lotAttributes);
     }
 
-    public FieldSet settingFields() {
-        return new FieldSet(this, settings);
+    public PackFieldSet settingFields() {
+        return new PackFieldSet(this, settings);
     }
 
     /** @param step an act like "ship", or {@code pack.step} */
-    public FieldSet stepFields(String step) {
-        return new FieldSet(
+    public PackFieldSet stepFields(String step) {
+        return new PackFieldSet(
                 this,
                 businessStep(step)
                         .map(BusinessStep::attributes)
@@ -172,8 +172,8 @@ public record PackDescription(
     }
 
     /** Of products, lots and steps. */
-    FieldSet allFields() {
-        return new FieldSet(
+    PackFieldSet allFields() {
+        return new PackFieldSet(
                 this,
                 Stream.of(
                                 Stream.of(productAttributes, lotAttributes),

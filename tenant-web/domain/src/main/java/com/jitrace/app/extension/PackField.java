@@ -1,6 +1,6 @@
 package com.jitrace.app.extension;
 
-import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.ImportField;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.spi.Problem;
 import com.jitrace.spi.ProductAttribute;
@@ -25,14 +25,14 @@ public record PackField(PackDescription pack, ProductAttribute attribute) {
         return pack.texts(language).help(attribute);
     }
 
-    public FieldType type() {
+    public PackFieldType type() {
         return switch (attribute.type()) {
-            case ValueType.Text text -> FieldType.TEXT;
-            case ValueType.WholeNumber number -> FieldType.NUMBER;
-            case ValueType.Decimal number -> FieldType.NUMBER;
-            case ValueType.Day day -> FieldType.DAY;
-            case ValueType.YesNo truth -> FieldType.YES_NO;
-            case ValueType.Choice choice -> FieldType.CHOICE;
+            case ValueType.Text text -> PackFieldType.TEXT;
+            case ValueType.WholeNumber number -> PackFieldType.NUMBER;
+            case ValueType.Decimal number -> PackFieldType.NUMBER;
+            case ValueType.Day day -> PackFieldType.DAY;
+            case ValueType.YesNo truth -> PackFieldType.YES_NO;
+            case ValueType.Choice choice -> PackFieldType.CHOICE;
         };
     }
 
@@ -43,12 +43,12 @@ public record PackField(PackDescription pack, ProductAttribute attribute) {
 
     /** The ids that the value can be; empty when it is typed. */
     public List<String> choices() {
-        return AttributeValues.choices(attribute);
+        return AttributeValueNormaliser.choices(attribute);
     }
 
     /** The canonical text of a value as people write it; the text itself if it has not exactly one meaning. */
     public String canonical(String typed) {
-        return AttributeValues.canonical(pack, attribute, typed.strip());
+        return AttributeValueNormaliser.canonical(pack, attribute, typed.strip());
     }
 
     /** With its unit. A value that this version of the pack would not take is shown as it is stored. */
@@ -79,8 +79,8 @@ public record PackField(PackDescription pack, ProductAttribute attribute) {
     }
 
     /** Only the name is a header for it, because labels such as "Kind" occur in several packs and in other programs' exports. */
-    public FileField asColumn() {
-        return FileField.of(
-                name(), BilingualText.by(language -> label(language.locale())), List.of(FileField.spelled(name())));
+    public ImportField asColumn() {
+        return ImportField.of(
+                name(), BilingualText.by(language -> label(language.locale())), List.of(ImportField.spelled(name())));
     }
 }

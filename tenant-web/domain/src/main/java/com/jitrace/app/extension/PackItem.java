@@ -1,6 +1,6 @@
 package com.jitrace.app.extension;
 
-import com.jitrace.app.text.PhraseBook;
+import com.jitrace.app.text.BrandTranslations;
 import com.jitrace.app.text.Texts;
 import com.jitrace.spi.Circumstances;
 import com.jitrace.spi.ItemContext;
@@ -12,9 +12,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** An item as one pack sees it. */
-public record PackItem(EnabledPack enabled, ItemContext context, Circumstances circumstances, PhraseBook phrases) {
+public record PackItem(
+        EnabledPack enabled, ItemContext context, Circumstances circumstances, BrandTranslations phrases) {
     public PackItem(EnabledPack enabled, ItemContext context) {
-        this(enabled, context, Circumstances.NONE, PhraseBook.EMPTY);
+        this(enabled, context, Circumstances.NONE, BrandTranslations.EMPTY);
     }
 
     public PackItem withContext(ItemContext other) {
@@ -27,7 +28,7 @@ public record PackItem(EnabledPack enabled, ItemContext context, Circumstances c
     }
 
     /** With the brand's translations of its product's and lot's values. Packs take lists apart, so their entries are looked up too. */
-    public PackItem translatedBy(Function<List<String>, PhraseBook> lookUp) {
+    public PackItem translatedBy(Function<List<String>, BrandTranslations> lookUp) {
         return new PackItem(
                 enabled,
                 context,

@@ -1,7 +1,7 @@
 package com.jitrace.app.extension;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.document.StoredValues;
+import com.jitrace.app.sync.document.CanonicalValueJson;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -28,7 +28,7 @@ class PackLabelRepository {
         Sql.of(
                         "REPLACE INTO pack_label (pack, labels) VALUES (?, ?)",
                         pack,
-                        StoredValues.json(labels).toString())
+                        CanonicalValueJson.json(labels).toString())
                 .execute(session);
     }
 }

@@ -2,8 +2,8 @@ package com.jitrace.app.extension;
 
 import com.jitrace.app.organisation.background.BackgroundWorker;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.sync.document.CanonicalValueJson;
 import com.jitrace.app.sync.document.StepDocument;
-import com.jitrace.app.sync.document.StoredValues;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -107,7 +107,7 @@ public class PackLabelStore implements BackgroundWorker {
     /** Returns the labels of all packs. Those of fields that a new version has dropped stay. */
     private Map<String, String> store() {
         Map<String, Map<String, String>> byPack = new HashMap<>();
-        packLabelRepository.all().forEach(row -> byPack.put(row.getKey(), StoredValues.read(row.getValue())));
+        packLabelRepository.all().forEach(row -> byPack.put(row.getKey(), CanonicalValueJson.read(row.getValue())));
         for (PackDescription pack : installed.all()) {
             Map<String, String> merged = new HashMap<>(byPack.getOrDefault(pack.id(), Map.of()));
             Language.CONSOLE.stream().forEach(language -> add(merged, pack, language));

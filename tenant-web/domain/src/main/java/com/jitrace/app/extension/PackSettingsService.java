@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.SaveResult;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ public class PackSettingsService {
     private final EnabledPackCache enabledPackCache;
     private final InstalledPacks installed;
     private final SecurityLog log;
-    private final PackChoiceRepository packChoiceRepository;
+    private final BrandPackSettingsRepository brandPackSettingsRepository;
     private final PackCursorRepository packCursorRepository;
 
     @Inject
@@ -32,13 +32,13 @@ public class PackSettingsService {
             EnabledPackCache enabledPackCache,
             InstalledPacks installed,
             SecurityLog log,
-            PackChoiceRepository packChoiceRepository,
+            BrandPackSettingsRepository brandPackSettingsRepository,
             PackCursorRepository packCursorRepository) {
         this.unitOfWork = unitOfWork;
         this.enabledPackCache = enabledPackCache;
         this.installed = installed;
         this.log = log;
-        this.packChoiceRepository = packChoiceRepository;
+        this.brandPackSettingsRepository = brandPackSettingsRepository;
         this.packCursorRepository = packCursorRepository;
     }
 
@@ -49,12 +49,12 @@ public class PackSettingsService {
 
     /** What was decided about the pack; off and without settings if nothing was. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public PackChoice choice(String pack) {
-        return own().choice(pack).orElse(new PackChoice(pack, false, Map.of(), false));
+    public BrandPackSettings choice(String pack) {
+        return own().choice(pack).orElse(new BrandPackSettings(pack, false, Map.of(), false));
     }
 
     /** Switching off keeps the stored settings, and is also possible for a pack that is gone. */
-    public SaveResult choose(PackChoice typed) {
+    public SaveResult choose(BrandPackSettings typed) {
         Optional<PackDescription> pack = installed.find(typed.pack());
         if (pack.isEmpty() && (typed.enabled() || own().choice(typed.pack()).isEmpty())) {
             return SaveResult.NotStored.of("pack", "packs.not-installed", typed.pack());
@@ -62,25 +62,26 @@ public class PackSettingsService {
         if (!typed.enabled()) {
             return store(choice(typed.pack()).switched(false));
         }
-        FieldSet fields = pack.orElseThrow().settingFields();
+        PackFieldSet fields = pack.orElseThrow().settingFields();
         Map<String, String> settings = fields.canonical(typed.settings());
         List<FieldFault> faults = new ArrayList<>();
         typed.settings().keySet().stream()
                 .filter(name -> !fields.pack().owns(name))
                 .forEach(name -> faults.add(FieldFault.of(name, "packs.unknown-field", name)));
-        fields.faults(settings).forEach((name, words) -> faults.add(new FieldFault(0, name, Sentence.ofPack(words))));
+        fields.faults(settings)
+                .forEach((name, words) -> faults.add(new FieldFault(0, name, LocalisableMessage.ofPack(words))));
         return faults.isEmpty()
-                ? store(new PackChoice(typed.pack(), true, settings, typed.stopOnFailure()))
+                ? store(new BrandPackSettings(typed.pack(), true, settings, typed.stopOnFailure()))
                 : new SaveResult.NotStored(faults);
     }
 
-    private SaveResult store(PackChoice choice) {
+    private SaveResult store(BrandPackSettings choice) {
         return unitOfWork.inTransaction(() -> {
             log.recordInTransaction(
                     unitOfWork.user(),
                     choice.enabled() ? SecurityEvent.Kind.PACK_ON : SecurityEvent.Kind.PACK_OFF,
                     choice.pack());
-            packChoiceRepository.store(choice);
+            brandPackSettingsRepository.store(choice);
             packCursorRepository.followChoices(enabledPackCache.of().own().file());
             return new SaveResult.Stored(List.of(choice.pack()), 0, 1, List.of());
         });

@@ -134,7 +134,7 @@ public class PackStepService {
                                         .map(step -> new OfferedStep(
                                                 pack.qualified(step.id()),
                                                 Optional.of(label(pack, step, brands.get(pack))),
-                                                new FieldSet(pack, step.attributes()).fields()))))
+                                                new PackFieldSet(pack, step.attributes()).fields()))))
                 .toList();
     }
 

@@ -60,7 +60,7 @@ public final class AreaHierarchy {
         return Regions.read(typed).or(() -> Countries.named(typed).map(AreaHierarchy::onChain));
     }
 
-    /** The text for a form's field, like "DE-HH · Hamburg, Germany", which {@link TypedPlace} reads back. */
+    /** The text for a form's field, like "DE-HH · Hamburg, Germany", which {@link UnresolvedPlaceInput} reads back. */
     public static String asTyped(String area, Language language) {
         return fromChain(area) + " · " + Regions.name(area, language);
     }

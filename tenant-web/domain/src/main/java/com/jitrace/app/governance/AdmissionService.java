@@ -2,7 +2,7 @@ package com.jitrace.app.governance;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.key.PartyKey;
 import com.jitrace.app.organisation.tenancy.NewBrand;
@@ -152,7 +152,7 @@ public class AdmissionService {
         foundOperator(unitOfWork.user().organisationName());
         String party = unitOfWork.newId();
         PartyKey key = partyKey(partner, brand, party);
-        SignedIn operator = unitOfWork.user();
+        SignedInUser operator = unitOfWork.user();
         String nameCommit = unitOfWork.inDatabaseOf(
                 operator.organisation(),
                 () -> commitmentFactory.createCommitment(CanonicalJson.EMPTY.with("name", organisation.name())));

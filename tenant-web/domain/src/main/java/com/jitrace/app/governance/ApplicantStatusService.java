@@ -1,7 +1,7 @@
 package com.jitrace.app.governance;
 
 import com.jitrace.app.goods.catalogue.ApplicantProductService;
-import com.jitrace.app.goods.catalogue.ProductWords;
+import com.jitrace.app.goods.catalogue.MinimalProductForm;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.organisation.account.Invitee;
@@ -120,14 +120,14 @@ public class ApplicantStatusService {
                 InvitationService.BY_THE_INSTALLATION));
     }
 
-    public List<ProductWords> products(String key) {
+    public List<MinimalProductForm> products(String key) {
         return undecided(key)
                 .map(found -> applicantProductService.of(found.id()))
                 .orElse(List.of());
     }
 
     /** Keeps a product for the time after the admission. Returns the faults. */
-    public List<FieldFault> prepare(String key, ProductWords words) {
+    public List<FieldFault> prepare(String key, MinimalProductForm words) {
         return undecided(key)
                 .map(found -> applicantProductService.keep(found.id(), found.prefixes(), words))
                 .orElseGet(() -> List.of(FieldFault.of("", "prepare.decided")));

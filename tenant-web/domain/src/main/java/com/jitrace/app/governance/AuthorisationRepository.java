@@ -1,6 +1,6 @@
 package com.jitrace.app.governance;
 
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
@@ -34,11 +34,11 @@ class AuthorisationRepository {
         return readModelQueries.authorisationsForOwnGoods();
     }
 
-    long add(SignedIn admin, String brandParty, Authorise authorisation) {
+    long add(SignedInUser admin, String brandParty, Authorise authorisation) {
         return outbox.add(admin.organisation(), brandParty, "authorise", admin, List.of(authorisation));
     }
 
-    long add(SignedIn admin, String brandParty, Revoke revocation) {
+    long add(SignedInUser admin, String brandParty, Revoke revocation) {
         return outbox.add(admin.organisation(), brandParty, "revoke", admin, List.of(revocation));
     }
 

@@ -5,12 +5,12 @@ import com.jitrace.app.governance.territory.TerritoryService;
 import com.jitrace.app.governance.territory.TypedTerritory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Authorise;
@@ -43,7 +43,7 @@ public class AuthorisationService {
     private final OrganisationDirectory organisationDirectory;
     private final AuthorisationRepository authorisations;
     private final PartnershipService partnershipService;
-    private final ChainRules rules;
+    private final ChainRulesVersion rules;
     private final TerritoryService territories;
 
     @Inject
@@ -52,7 +52,7 @@ public class AuthorisationService {
             OrganisationDirectory organisationDirectory,
             AuthorisationRepository authorisations,
             PartnershipService partnershipService,
-            ChainRules rules,
+            ChainRulesVersion rules,
             TerritoryService territories) {
         this.territories = territories;
         this.rules = rules;
@@ -64,7 +64,7 @@ public class AuthorisationService {
 
     /** Authorises a partner, which is a new offer after an end; returns the id of the row in the brand's outbox. */
     public long authorise(String partnerParty, Scope scope) {
-        SignedIn admin = unitOfWork.user();
+        SignedInUser admin = unitOfWork.user();
         OrganisationId brand = admin.organisation();
         List<String> regions = TypedTerritory.regionsOf(scope.regions());
         Authorise statement = new Authorise(
@@ -84,7 +84,7 @@ public class AuthorisationService {
 
     /** Revokes an authorisation; returns the id of the row in the brand's outbox. */
     public long revoke(String authorisation) {
-        SignedIn admin = unitOfWork.user();
+        SignedInUser admin = unitOfWork.user();
         OrganisationId brand = admin.organisation();
         String party = organisationDirectory.brandParty(brand);
         boolean powers = rules.haveBrandPowers();

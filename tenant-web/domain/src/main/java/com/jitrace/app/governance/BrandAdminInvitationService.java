@@ -2,7 +2,7 @@ package com.jitrace.app.governance;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -26,7 +26,7 @@ public class BrandAdminInvitationService {
 
     /** A new link for the first administrator of a brand that the proposal with this id admitted, as long as no link was used. */
     public Optional<String> inviteAgain(String id) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         return unitOfWork
                 .inControlDatabase(
                         () -> proposalRepository.find(id).filter(found -> found.state() == Proposal.State.SENT))

@@ -3,7 +3,7 @@ package com.jitrace.app.governance;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.mail.MailRecipient;
@@ -105,7 +105,7 @@ public class BrandApplicationService {
     /** The signed-in administrator's partner organisation applies; the form's contact and sign-in name are not used. */
     @Allowed({Role.DISTRIBUTOR, Role.SUPPLIER})
     public Outcome applyAsPartner(BrandRequest wish, Optional<MailRecipient> to) {
-        SignedIn admin = teamService.leader();
+        SignedInUser admin = teamService.leader();
         String login = teamService.members().stream()
                 .filter(one -> one.id().equals(admin.accountId()))
                 .findFirst()

@@ -1,6 +1,6 @@
 package com.jitrace.app.governance;
 
-import com.jitrace.app.governance.legal.RegistrationNumber;
+import com.jitrace.app.governance.legal.CompanyRegistrationNumber;
 import com.jitrace.app.organisation.account.Invitee;
 import com.jitrace.app.organisation.domainvalidation.DomainName;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ public record BrandRequest(
 
     public BrandRequest {
         legalName = legalName.strip();
-        registrationNumber = RegistrationNumber.tidy(registrationNumber);
+        registrationNumber = CompanyRegistrationNumber.tidy(registrationNumber);
         displayName = displayName.strip();
         // a bare name keeps a leading "www.", because API clients publish the validation text under the name that they
         // send
@@ -55,7 +55,7 @@ public record BrandRequest(
     List<String> faults() {
         List<String> faults = new ArrayList<>();
         require(faults, !legalName.isEmpty() && legalName.length() <= LEGAL_NAME_CHARACTERS_MAX, "apply.legal-bad");
-        RegistrationNumber.fault(registrationNumber).ifPresent(faults::add);
+        CompanyRegistrationNumber.fault(registrationNumber).ifPresent(faults::add);
         require(faults, isName(displayName), "apply.name-bad");
         require(faults, domain.length() <= 240 && DomainName.isValid(domain), "apply.domain-bad");
         require(faults, arePrefixes(prefixes), "apply.prefixes-bad");

@@ -3,7 +3,7 @@ package com.jitrace.app.governance;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.key.KeyRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -46,7 +46,7 @@ public class EquivocationReportService {
      * @return the id of the row in the operators' outbox; empty if this node has no evidence against the key, or the chain has it already
      */
     public Optional<Long> accuse(String vkey) {
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         return chain.network().evidence().stream()
                 .filter(lie -> lie.vkey().equals(vkey) && !lie.entered())
                 .findFirst()

@@ -67,7 +67,7 @@ public class PartnerInvitationService {
 
     private final UnitOfWork unitOfWork;
     private final PartnerRequestCreator partnerRequestCreator;
-    private final GovernanceQueries governanceQueries;
+    private final OrganisationPartyQueries organisationPartyQueries;
     private final PartnerRequestRepository partnerRequestRepository;
     private final SuspensionQueries suspensionQueries;
 
@@ -75,12 +75,12 @@ public class PartnerInvitationService {
     PartnerInvitationService(
             UnitOfWork unitOfWork,
             PartnerRequestCreator partnerRequestCreator,
-            GovernanceQueries governanceQueries,
+            OrganisationPartyQueries organisationPartyQueries,
             PartnerRequestRepository partnerRequestRepository,
             SuspensionQueries suspensionQueries) {
         this.unitOfWork = unitOfWork;
         this.partnerRequestCreator = partnerRequestCreator;
-        this.governanceQueries = governanceQueries;
+        this.organisationPartyQueries = organisationPartyQueries;
         this.partnerRequestRepository = partnerRequestRepository;
         this.suspensionQueries = suspensionQueries;
     }
@@ -138,12 +138,12 @@ public class PartnerInvitationService {
         return unitOfWork.inControlDatabase(() -> partnerRequestRepository.all().stream()
                 .map(r -> new Waiting(
                         r.brandId(),
-                        governanceQueries
+                        organisationPartyQueries
                                 .findOrganisation(r.brandId())
                                 .orElseThrow()
                                 .name(),
                         r.partnerId(),
-                        governanceQueries
+                        organisationPartyQueries
                                 .findOrganisation(r.partnerId())
                                 .orElseThrow()
                                 .name(),

@@ -25,18 +25,18 @@ class PartnerQuota {
 
     private final UnitOfWork unitOfWork;
     private final ReadModelQueries readModelQueries;
-    private final GovernanceQueries governanceQueries;
+    private final OrganisationPartyQueries organisationPartyQueries;
     private final PartnerRequestRepository partnerRequestRepository;
 
     @Inject
     PartnerQuota(
             UnitOfWork unitOfWork,
             ReadModelQueries readModelQueries,
-            GovernanceQueries governanceQueries,
+            OrganisationPartyQueries organisationPartyQueries,
             PartnerRequestRepository partnerRequestRepository) {
         this.unitOfWork = unitOfWork;
         this.readModelQueries = readModelQueries;
-        this.governanceQueries = governanceQueries;
+        this.organisationPartyQueries = organisationPartyQueries;
         this.partnerRequestRepository = partnerRequestRepository;
     }
 
@@ -79,7 +79,7 @@ class PartnerQuota {
                         CertifiedAuthorisation::toParty,
                         one -> one.revoked() ? one.revokedAt() : one.until(),
                         Math::max));
-        return unitOfWork.inControlDatabase(() -> governanceQueries.partiesOf(brand)).stream()
+        return unitOfWork.inControlDatabase(() -> organisationPartyQueries.partiesOf(brand)).stream()
                 .filter(party -> ends.getOrDefault(party.id(), Long.MAX_VALUE) < before)
                 .map(party -> party.organisation().value())
                 .collect(Collectors.toSet());

@@ -1,6 +1,6 @@
 package com.jitrace.app.governance;
 
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
@@ -33,7 +33,7 @@ public class PartnerRequest {
     @SuppressWarnings("NullAway.Init")
     protected PartnerRequest() {}
 
-    PartnerRequest(String id, String brandId, String partnerId, SignedIn asker, long createdAt) {
+    PartnerRequest(String id, String brandId, String partnerId, SignedInUser asker, long createdAt) {
         this.id = id;
         this.brandId = brandId;
         this.partnerId = partnerId;

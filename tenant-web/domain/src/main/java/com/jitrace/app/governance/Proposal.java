@@ -1,8 +1,8 @@
 package com.jitrace.app.governance;
 
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.outbox.StatementText;
+import com.jitrace.app.sync.outbox.StatementCodec;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Governed;
 import jakarta.persistence.Entity;
@@ -63,14 +63,14 @@ public class Proposal {
         this.id = id;
         this.kind = kind;
         this.about = about;
-        this.statements = StatementText.write(List.copyOf(statements));
+        this.statements = StatementCodec.write(List.copyOf(statements));
         this.content = content.toString();
         this.state = State.OPEN;
         this.homeId = "";
         this.proposedBy = "";
     }
 
-    Proposal by(SignedIn operator, long now, long until) {
+    Proposal by(SignedInUser operator, long now, long until) {
         homeId = operator.organisationId();
         proposedBy = operator.accountId();
         createdAt = now;
@@ -93,7 +93,9 @@ public class Proposal {
 
     /** Statements without signatures. */
     List<Governed> statements() {
-        return StatementText.read(statements).stream().map(Governed.class::cast).toList();
+        return StatementCodec.read(statements).stream()
+                .map(Governed.class::cast)
+                .toList();
     }
 
     CanonicalJson content() {

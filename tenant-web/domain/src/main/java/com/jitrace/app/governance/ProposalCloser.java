@@ -1,6 +1,6 @@
 package com.jitrace.app.governance;
 
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -28,7 +28,7 @@ class ProposalCloser {
 
     /** False when the proposal is not open. */
     boolean decline(String id) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         Optional<Proposal> declined = unitOfWork.inControlDatabase(() -> {
             Proposal proposal = proposalRepository.lock(id).orElse(null);
             if (proposal == null || proposal.state() != Proposal.State.OPEN) {

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.organisation.account.Invitee;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.tenancy.NewBrand;
 import com.jitrace.app.organisation.tenancy.Organisation;
@@ -67,7 +67,7 @@ class ProposalExecution {
     }
 
     /** Called afterwards: closes the application and invites the brand's first administrator. */
-    Optional<String> after(Proposal proposal, SignedIn operator) {
+    Optional<String> after(Proposal proposal, SignedInUser operator) {
         applicationWorkflow.move(proposal, BrandApplication.State.ADMITTED, PartnerRequest.State.ADMITTED);
         return invite(proposal, operator);
     }
@@ -78,7 +78,7 @@ class ProposalExecution {
     }
 
     /** Creates a link for a brand's first administrator; empty when there is no sign-in name or it has an account already. */
-    Optional<String> invite(Proposal proposal, SignedIn operator) {
+    Optional<String> invite(Proposal proposal, SignedInUser operator) {
         CanonicalJson content = proposal.content();
         String login = content.fields().containsKey("login") ? content.text("login") : "";
         if (proposal.kind() != Proposal.Kind.BRAND || login.isEmpty() || !invitationService.isFree(login)) {

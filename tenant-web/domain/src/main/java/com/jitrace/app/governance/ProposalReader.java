@@ -1,6 +1,6 @@
 package com.jitrace.app.governance;
 
-import com.jitrace.app.sync.outbox.StatementText;
+import com.jitrace.app.sync.outbox.StatementCodec;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.gateway.ChainGateway;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -33,8 +33,8 @@ class ProposalReader {
                 found.expiresAt());
     }
 
-    ProposalSignatures ballot(Proposal proposal) {
-        return new ProposalSignatures(
+    SignedProposalStatements ballot(Proposal proposal) {
+        return new SignedProposalStatements(
                 chain.genesis().asOperators(),
                 chain.genesis().chainId(),
                 proposal.statements(),
@@ -43,7 +43,7 @@ class ProposalReader {
 
     String toSign(Proposal proposal) {
         return CanonicalJson.parse(
-                        StatementText.write(List.copyOf(proposal.statements())).getBytes(StandardCharsets.UTF_8))
+                        StatementCodec.write(List.copyOf(proposal.statements())).getBytes(StandardCharsets.UTF_8))
                 .with("chain", chain.genesis().chainId())
                 .toString();
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.governance;
 
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.key.KeyRepository;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -44,8 +44,8 @@ class ProposalSender {
      * too, and must not overtake the last signer's request.
      */
     synchronized Optional<String> send(String id) {
-        SignedIn who = unitOfWork.user();
-        Optional<ProposalSignatures> ready = unitOfWork.inControlDatabase(() -> proposalRepository
+        SignedInUser who = unitOfWork.user();
+        Optional<SignedProposalStatements> ready = unitOfWork.inControlDatabase(() -> proposalRepository
                 .find(id)
                 .filter(found -> found.state() == Proposal.State.READY)
                 .map(found -> reader.ballot(found)));
@@ -81,7 +81,7 @@ class ProposalSender {
         }
     }
 
-    private long intoOutbox(Proposal proposal, ProposalSignatures ballot, SignedIn who) {
+    private long intoOutbox(Proposal proposal, SignedProposalStatements ballot, SignedInUser who) {
         try {
             return unitOfWork.inDatabaseOf(proposal.home(), () -> {
                 SentProposal known =

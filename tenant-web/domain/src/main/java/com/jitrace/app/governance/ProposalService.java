@@ -2,7 +2,7 @@ package com.jitrace.app.governance;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -86,7 +86,7 @@ public class ProposalService {
 
     /** Creates a proposal. It is signed at once if this server keeps the key of the signed-in operator. */
     Stands propose(Proposal.Kind kind, String about, List<Governed> statements, CanonicalJson content) {
-        SignedIn operator = unitOfWork.user();
+        SignedInUser operator = unitOfWork.user();
         String id = unitOfWork.newId();
         long now = unitOfWork.now();
         unitOfWork.inControlDatabase(() -> {

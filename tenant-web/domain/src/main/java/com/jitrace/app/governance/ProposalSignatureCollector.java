@@ -3,7 +3,7 @@ package com.jitrace.app.governance;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.InvitationService;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.entry.Approval;
 import com.jitrace.chain.entry.Governed;
@@ -83,7 +83,7 @@ class ProposalSignatureCollector {
     }
 
     private Optional<String> add(String id, String operator, List<String> offered, boolean offline) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         return unitOfWork.inControlDatabase(() -> {
             Proposal proposal = proposalRepository.lock(id).orElse(null);
             if (proposal == null) {
@@ -93,7 +93,7 @@ class ProposalSignatureCollector {
             if (proposal.state() != Proposal.State.OPEN) {
                 return Optional.of("proposals.closed");
             }
-            ProposalSignatures ballot = reader.ballot(proposal);
+            SignedProposalStatements ballot = reader.ballot(proposal);
             if (ballot.signatures().containsKey(operator)) {
                 return Optional.of("proposals.signed-already");
             }

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -48,7 +48,7 @@ public class UnsignedProposalService {
 
     /** The oldest first, because the operators' own party must be signed before later proposals. */
     public List<Unsigned> all() {
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         Optional<String> operator = keys.operatorOf(accountService.login(who.accountId()));
         return databases.inControlTransaction(() -> proposalRepository.open(clock.millis()).stream()
                 .filter(proposal -> proposalRepository.signatures(proposal).stream()

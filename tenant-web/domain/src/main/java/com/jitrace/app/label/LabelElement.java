@@ -4,7 +4,7 @@ import java.util.List;
 
 /** Something that is printed on a label. */
 public sealed interface LabelElement {
-    /** @param line ASCII without controls, or a line from {@link Typesetter#wrap} */
+    /** @param line ASCII without controls, or a line from {@link LabelTypesetter#wrap} */
     record Text(double x, double baseline, double size, String line) implements LabelElement {}
 
     /** A filled rectangle. */

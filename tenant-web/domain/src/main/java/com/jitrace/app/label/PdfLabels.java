@@ -23,9 +23,9 @@ public final class PdfLabels {
 
     private final PDDocument document;
     private final PdfCaptions captions;
-    private final PageGrid grid;
+    private final LabelPageGrid grid;
 
-    private PdfLabels(PDDocument document, PdfCaptions captions, PageGrid grid) {
+    private PdfLabels(PDDocument document, PdfCaptions captions, LabelPageGrid grid) {
         this.document = document;
         this.captions = captions;
         this.grid = grid;
@@ -33,7 +33,7 @@ public final class PdfLabels {
 
     /** @param common printed on each label, and stored once */
     public static void write(
-            PageGrid grid, List<LabelElement> common, Iterator<List<LabelElement>> labels, OutputStream out)
+            LabelPageGrid grid, List<LabelElement> common, Iterator<List<LabelElement>> labels, OutputStream out)
             throws IOException {
         try (PDDocument document = new PDDocument();
                 PdfCaptions captions = new PdfCaptions(document)) {

@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 public final class SvgLabel {
     private SvgLabel() {}
 
-    public static String of(PageGrid grid, List<LabelElement> common, List<LabelElement> own, Typesetter typesetter) {
+    public static String of(
+            LabelPageGrid grid, List<LabelElement> common, List<LabelElement> own, LabelTypesetter typesetter) {
         return """
     <svg xmlns="http://www.w3.org/2000/svg" xmlns:xlink="http://www.w3.org/1999/xlink" viewBox="0 0 %1$s %2$s" width="%1$smm" height="%2$smm"
      font-family="Liberation Sans, Arial, Helvetica, sans-serif" text-rendering="geometricPrecision">
@@ -25,7 +26,7 @@ public final class SvgLabel {
                                 .collect(Collectors.joining("\n")));
     }
 
-    private static String element(LabelElement figure, Typesetter typesetter) {
+    private static String element(LabelElement figure, LabelTypesetter typesetter) {
         return switch (figure) {
             case LabelElement.Text text ->
                 String.format(

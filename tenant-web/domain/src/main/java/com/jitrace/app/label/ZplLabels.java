@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Writes labels in ZPL II, one line each. */
-public record ZplLabels(PageGrid grid, PrinterResolution resolution, Typesetter typesetter) {
+public record ZplLabels(LabelPageGrid grid, PrinterResolution resolution, LabelTypesetter typesetter) {
     /** The largest magnification of {@code ^BQ}. */
     public static final int MODULE_DOTS_MAX = 10;
 
@@ -27,8 +27,8 @@ public record ZplLabels(PageGrid grid, PrinterResolution resolution, Typesetter 
             throws IOException {
         String start = START + "^PW" + resolution.dots(grid.width()) + "^LL" + resolution.dots(grid.height());
         if (!common.isEmpty()) {
-            Bitmap background =
-                    Bitmap.of(common, new LabelElement.Box(0, 0, grid.width(), grid.height()), resolution, typesetter);
+            LabelBitmap background = LabelBitmap.of(
+                    common, new LabelElement.Box(0, 0, grid.width(), grid.height()), resolution, typesetter);
             // named after its content, so that a label never gets the picture of another run
             String name = "R:%08X.GRF".formatted(background.hex().hashCode());
             writeLine(
@@ -99,7 +99,7 @@ public record ZplLabels(PageGrid grid, PrinterResolution resolution, Typesetter 
     }
 
     private String graphic(LabelElement figure, LabelElement.Box area) throws IOException {
-        Bitmap bitmap = Bitmap.of(List.of(figure), area, resolution, typesetter);
+        LabelBitmap bitmap = LabelBitmap.of(List.of(figure), area, resolution, typesetter);
         return "^FO" + dots(area.x(), area.y()) + "^GFA," + bitmap.bytes() + "," + bitmap.bytes() + ","
                 + bitmap.bytesPerRow() + "," + bitmap.hex() + "^FS";
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.leaving;
 
-import com.jitrace.app.goods.adoption.AdoptionQueries;
+import com.jitrace.app.goods.adoption.AdoptedBatchQueries;
 import com.jitrace.app.goods.code.CodeExportJob;
 import com.jitrace.app.goods.media.MediaFile;
 import com.jitrace.app.goods.media.MediaFileFinder;
@@ -34,10 +34,10 @@ class DataExportJob implements JobHandler {
     private final CodeExportJob codeExportJob;
     private final MediaFileFinder mediaFileFinder;
     private final StaticSiteWriter staticSiteWriter;
-    private final AdoptionQueries adoptionQueries;
+    private final AdoptedBatchQueries adoptedBatchQueries;
     private final MediaFileQueries mediaFileQueries;
     private final PictureRepository pictureRepository;
-    private final ExportQueries exportQueries;
+    private final DataExportQueries dataExportQueries;
     private final TableExportQueries.Factory tableExportQueriesFactory;
     private final ItemHistoryQueries itemHistoryQueries;
     private final IssuedCodeQueries issuedCodeQueries;
@@ -50,10 +50,10 @@ class DataExportJob implements JobHandler {
             CodeExportJob codeExportJob,
             MediaFileFinder mediaFileFinder,
             StaticSiteWriter staticSiteWriter,
-            AdoptionQueries adoptionQueries,
+            AdoptedBatchQueries adoptedBatchQueries,
             MediaFileQueries mediaFileQueries,
             PictureRepository pictureRepository,
-            ExportQueries exportQueries,
+            DataExportQueries dataExportQueries,
             TableExportQueries.Factory tableExportQueriesFactory,
             ItemHistoryQueries itemHistoryQueries,
             IssuedCodeQueries issuedCodeQueries,
@@ -65,10 +65,10 @@ class DataExportJob implements JobHandler {
         this.chain = chain;
         this.codeExportJob = codeExportJob;
         this.mediaFileFinder = mediaFileFinder;
-        this.adoptionQueries = adoptionQueries;
+        this.adoptedBatchQueries = adoptedBatchQueries;
         this.mediaFileQueries = mediaFileQueries;
         this.pictureRepository = pictureRepository;
-        this.exportQueries = exportQueries;
+        this.dataExportQueries = dataExportQueries;
         this.tableExportQueriesFactory = tableExportQueriesFactory;
         this.itemHistoryQueries = itemHistoryQueries;
     }
@@ -82,7 +82,7 @@ class DataExportJob implements JobHandler {
     public JobResult run(JobRun run) throws IOException, InterruptedException {
         OrganisationId own = run.organisation();
         List<String> batches = run.parameters().whole("codes") == 1
-                ? databases.inTransaction(own, exportQueries::certifiedBatches)
+                ? databases.inTransaction(own, dataExportQueries::certifiedBatches)
                 : List.of();
         long siteCodes = run.parameters().optionalWhole("site").isPresent()
                 ? databases.inTransaction(own, issuedCodeQueries::count)
@@ -100,7 +100,7 @@ class DataExportJob implements JobHandler {
                 tables.write(table);
                 zip.stepDone();
             }
-            Set<String> adopted = databases.readOnly(own, adoptionQueries::batches);
+            Set<String> adopted = databases.readOnly(own, adoptedBatchQueries::batches);
             for (String ref : batches) {
                 if (adopted.contains(ref)) {
                     codeExportJob.writeSerials(run, ref, zip.file("serials/" + ref + ".txt"), zip::alive);
@@ -114,7 +114,7 @@ class DataExportJob implements JobHandler {
             }
             writeFiles(own, zip, siteCodes > 0);
             zip.stepDone();
-            new ProofExportWriter(databases, exportQueries, itemHistoryQueries, chain, own, zip).write();
+            new ProofExportWriter(databases, dataExportQueries, itemHistoryQueries, chain, own, zip).write();
         }
         return new JobResult.Finished(
                 Optional.of(result.written("jitrace-export.zip", "application/zip", zip.files())), "");

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.approval.ApprovalHandler;
 import com.jitrace.app.organisation.approval.ApprovalQuestion;
@@ -42,7 +42,7 @@ public class DataExportService implements ApprovalHandler {
     private final JobService jobService;
     private final SecurityLog log;
     private final CodeBatchRepository codeBatchRepository;
-    private final ExportQueries exportQueries;
+    private final DataExportQueries dataExportQueries;
     private final IssuedCodeQueries issuedCodeQueries;
 
     @Inject
@@ -53,7 +53,7 @@ public class DataExportService implements ApprovalHandler {
             JobService jobService,
             SecurityLog log,
             CodeBatchRepository codeBatchRepository,
-            ExportQueries exportQueries,
+            DataExportQueries dataExportQueries,
             IssuedCodeQueries issuedCodeQueries) {
         this.issuedCodeQueries = issuedCodeQueries;
         this.databases = databases;
@@ -62,7 +62,7 @@ public class DataExportService implements ApprovalHandler {
         this.jobService = jobService;
         this.log = log;
         this.codeBatchRepository = codeBatchRepository;
-        this.exportQueries = exportQueries;
+        this.dataExportQueries = dataExportQueries;
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
@@ -80,7 +80,7 @@ public class DataExportService implements ApprovalHandler {
     }
 
     private Asking ask(CanonicalJson options) {
-        SignedIn admin = teamService.leader();
+        SignedInUser admin = teamService.leader();
         RequestOrigin.requireRecentFactor();
         if (isAsked() || newest().filter(job -> !job.isOver()).isPresent()) {
             return Asking.UNDER_WAY;
@@ -97,18 +97,18 @@ public class DataExportService implements ApprovalHandler {
 
     /** Whether a request waits for the second administrator. */
     public boolean isAsked() {
-        return databases.inTransaction(teamService.leader().organisation(), exportQueries::isApprovalPending);
+        return databases.inTransaction(teamService.leader().organisation(), dataExportQueries::isApprovalPending);
     }
 
     public Optional<Job> newest() {
         return databases
-                .inTransaction(teamService.leader().organisation(), exportQueries::newestJob)
+                .inTransaction(teamService.leader().organisation(), dataExportQueries::newestJob)
                 .flatMap(jobService::find);
     }
 
     /** The file of the newest export, while it is kept. Each download is logged. */
     public Optional<JobService.Readable> fetch() {
-        SignedIn admin = teamService.leader();
+        SignedInUser admin = teamService.leader();
         RequestOrigin.requireRecentFactor();
         Optional<JobService.Readable> file = newest().flatMap(job -> jobService.secret(KIND, job.id()));
         file.ifPresent(
@@ -127,13 +127,13 @@ public class DataExportService implements ApprovalHandler {
     }
 
     @Override
-    public Execution execute(SignedIn decider, ApprovalRequest request) {
+    public Execution execute(SignedInUser decider, ApprovalRequest request) {
         return new Executed(
                 "job:" + start(decider, request.content().with("codes", 1)).id());
     }
 
     /** @param options "codes" is 1 if two people decided; otherwise codes that are ordered meanwhile stay out */
-    private Job start(SignedIn who, CanonicalJson options) {
+    private Job start(SignedInUser who, CanonicalJson options) {
         return jobService.start(new JobRequest(KIND, who.organisationName(), options, 1));
     }
 }

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -64,7 +64,7 @@ public class OrganisationEndService {
 
     /** False when the typed name is not the organisation's. */
     public boolean announce(String typedName) {
-        SignedIn admin = teamService.leader();
+        SignedInUser admin = teamService.leader();
         RequestOrigin.requireRecentFactor();
         if (!typedName.strip().equalsIgnoreCase(admin.organisationName())) {
             return false;
@@ -81,14 +81,14 @@ public class OrganisationEndService {
     }
 
     public void withdraw() {
-        SignedIn admin = teamService.leader();
+        SignedInUser admin = teamService.leader();
         if (readEnd() > 0) {
             store(admin, 0);
             log.record(admin, SecurityEvent.Kind.END_WITHDRAWN, "");
         }
     }
 
-    private void store(SignedIn admin, long end) {
+    private void store(SignedInUser admin, long end) {
         databases.inControlTransaction(() -> {
             organisationRepository.announceEnd(admin.organisation(), end);
             return true;

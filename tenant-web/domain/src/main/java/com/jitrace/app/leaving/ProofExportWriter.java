@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 /** Writes, with their proofs, the entries that an organisation signed and those that it was told of. */
 record ProofExportWriter(
         Databases databases,
-        ExportQueries exportQueries,
+        DataExportQueries exportQueries,
         ItemHistoryQueries itemHistoryQueries,
         ChainGateway chain,
         OrganisationId organisation,
@@ -28,10 +28,10 @@ record ProofExportWriter(
 
     void write() throws IOException, InterruptedException {
         zip.file("proofs/signed.jsonl");
-        for (List<ExportQueries.Batch> page = signed(0);
+        for (List<DataExportQueries.Batch> page = signed(0);
                 !page.isEmpty();
                 page = signed(page.getLast().row())) {
-            for (ExportQueries.Batch batch : page) {
+            for (DataExportQueries.Batch batch : page) {
                 if (!(chain.outcome(batch.id()) instanceof Outcome.Final place)) {
                     throw new IllegalStateException("this node's chain lacks the final batch " + batch.id());
                 }
@@ -54,7 +54,7 @@ record ProofExportWriter(
         zip.file("proofs/succession.json").write(chain.succession().canonical());
     }
 
-    private List<ExportQueries.Batch> signed(long after) {
+    private List<DataExportQueries.Batch> signed(long after) {
         return databases.inTransaction(organisation, () -> exportQueries.signedBatches(after, PAGE_ROWS_MAX));
     }
 

@@ -11,11 +11,11 @@ import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.passport.reading.PassportReading;
+import com.jitrace.app.passport.reading.PassportReadResult;
 import com.jitrace.app.passport.reading.PublicPassportService;
 import com.jitrace.app.passport.subject.ProductIdentifier;
-import com.jitrace.app.passport.version.GroupOpening;
 import com.jitrace.app.passport.version.Passport;
+import com.jitrace.app.passport.version.PassportAccessGroupValues;
 import com.jitrace.app.passport.version.PassportSchema;
 import com.jitrace.app.passport.version.PassportVersion;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -64,7 +64,7 @@ class StaticSiteRecordWriter {
             if (proof.isPresent()) {
                 Verdict verdict = provable(found.verdict());
                 JsonObjectBuilder record = JsonFactory.object().add("answer", answer(verdict, proof));
-                SiteWarning.of(verdict).ifPresent(warning -> record.add("warning", warning));
+                StaticSiteWarning.of(verdict).ifPresent(warning -> record.add("warning", warning));
                 Optional<Passport> passport = publicPassportService.pageOf(item).flatMap(this::passport);
                 if (passport.isPresent()) {
                     record.add("passport", layers(passport.get(), schemas));
@@ -120,7 +120,8 @@ class StaticSiteRecordWriter {
     }
 
     private Optional<Passport> passport(String path) {
-        return publicPassportService.read(path, PublicPassportService.NEWEST, "") instanceof PassportReading.Shown shown
+        return publicPassportService.read(path, PublicPassportService.NEWEST, "")
+                        instanceof PassportReadResult.Shown shown
                 ? Optional.of(shown.passport())
                 : Optional.empty();
     }
@@ -130,7 +131,7 @@ class StaticSiteRecordWriter {
         JsonArrayBuilder layers = JsonFactory.array();
         for (PassportVersion layer : passport.layers()) {
             schemas.add(layer.schema());
-            GroupOpening open = layer.openings().stream()
+            PassportAccessGroupValues open = layer.openings().stream()
                     .filter(one -> one.group() == Access.PUBLIC)
                     .findFirst()
                     .orElseThrow();

@@ -40,7 +40,7 @@ class StaticSiteWriter {
     private final CodeRevealService codeRevealService;
     private final StaticSiteRecordWriter staticSiteRecordWriter;
     private final ChainGateway chain;
-    private final ExportQueries exportQueries;
+    private final DataExportQueries dataExportQueries;
 
     @Inject
     StaticSiteWriter(
@@ -49,13 +49,13 @@ class StaticSiteWriter {
             CodeRevealService codeRevealService,
             StaticSiteRecordWriter staticSiteRecordWriter,
             ChainGateway chain,
-            ExportQueries exportQueries) {
+            DataExportQueries dataExportQueries) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.codeRevealService = codeRevealService;
         this.staticSiteRecordWriter = staticSiteRecordWriter;
         this.chain = chain;
-        this.exportQueries = exportQueries;
+        this.dataExportQueries = dataExportQueries;
     }
 
     void write(OrganisationId brand, List<String> batches, ExportZip zip) throws IOException, InterruptedException {
@@ -105,7 +105,7 @@ class StaticSiteWriter {
     }
 
     private List<ProductIdentifier> modelsAndLots(OrganisationId brand) {
-        return databases.inTransaction(brand, exportQueries::modelsAndLots);
+        return databases.inTransaction(brand, dataExportQueries::modelsAndLots);
     }
 
     private static void writeRecord(ExportZip zip, String name, JsonObject record) throws IOException {

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemRun;
-import com.jitrace.app.sync.readmodel.RunRepository;
+import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
@@ -54,7 +54,7 @@ record TableExportQueries(Session session, Databases databases, OrganisationId o
                     organisation,
                     () -> page.stream(session, row -> {
                         if (table.equals(ItemRun.TABLE)) {
-                            RunRepository.runsOf(row).forEach(runs::add);
+                            ItemRunRepository.runsOf(row).forEach(runs::add);
                         } else {
                             zip.line(json(row));
                         }

@@ -42,7 +42,7 @@ record HttpCall(OutboundGuard.NameLookup names, ProxySelector proxies, SSLContex
     /** Leaves time for the host's next address. */
     private static final Timeout CONNECT_TIMEOUT = Timeout.ofSeconds(7);
 
-    OutboundAnswer send(OutboundRequest request) throws OutboundException {
+    OutboundResponse send(OutboundRequest request) throws OutboundException {
         CloseableHttpClient client = client(Timeout.of(request.timeout()));
         try {
             return send(client, request);
@@ -52,7 +52,7 @@ record HttpCall(OutboundGuard.NameLookup names, ProxySelector proxies, SSLContex
     }
 
     /** The connection stays open if the answer was read to its end. */
-    static OutboundAnswer send(CloseableHttpClient client, OutboundRequest request) throws OutboundException {
+    static OutboundResponse send(CloseableHttpClient client, OutboundRequest request) throws OutboundException {
         HttpUriRequestBase call = new HttpUriRequestBase(
                 request.method(), URI.create(request.address().toASCIIString()));
         request.headers().forEach(call::setHeader);
@@ -64,7 +64,7 @@ record HttpCall(OutboundGuard.NameLookup names, ProxySelector proxies, SSLContex
                 .completeOnTimeout(true, request.timeout().toMillis(), TimeUnit.MILLISECONDS);
         var unused = late.thenRun(call::cancel);
         try {
-            OutboundAnswer answer = read(client.executeOpen(null, call, null), request.answerBytesMax());
+            OutboundResponse answer = read(client.executeOpen(null, call, null), request.answerBytesMax());
             // closing the answer would read it to its end
             call.cancel();
             return answer;
@@ -84,14 +84,14 @@ record HttpCall(OutboundGuard.NameLookup names, ProxySelector proxies, SSLContex
         };
     }
 
-    private static OutboundAnswer read(ClassicHttpResponse response, int bytesMax) throws IOException {
+    private static OutboundResponse read(ClassicHttpResponse response, int bytesMax) throws IOException {
         Map<String, String> headers = new HashMap<>();
         for (Header header : response.getHeaders()) {
             headers.merge(
                     header.getName().toLowerCase(Locale.ROOT), header.getValue(), (first, next) -> first + ", " + next);
         }
         HttpEntity body = response.getEntity();
-        return new OutboundAnswer(
+        return new OutboundResponse(
                 response.getCode(),
                 headers,
                 body == null ? new byte[0] : body.getContent().readNBytes(bytesMax));

@@ -16,7 +16,7 @@ public final class OutboundConnections implements AutoCloseable {
     }
 
     /** Like {@link OutboundGuard#sendForExcerpt}. */
-    public OutboundAnswer sendForExcerpt(OutboundRequest request) throws OutboundException {
+    public OutboundResponse sendForExcerpt(OutboundRequest request) throws OutboundException {
         String server =
                 request.address().getScheme() + "://" + request.address().getRawAuthority();
         CloseableHttpClient client = clients.get(server);

@@ -60,8 +60,8 @@ public final class OutboundGuard {
     }
 
     /** The whole answer; one above the request's limit is a failure. */
-    public OutboundAnswer send(OutboundRequest request) throws OutboundException {
-        OutboundAnswer answer = sendForExcerpt(request.limited(request.timeout(), request.answerBytesMax() + 1));
+    public OutboundResponse send(OutboundRequest request) throws OutboundException {
+        OutboundResponse answer = sendForExcerpt(request.limited(request.timeout(), request.answerBytesMax() + 1));
         if (answer.body().length > request.answerBytesMax()) {
             throw new OutboundException(Reason.TOO_LARGE);
         }
@@ -69,7 +69,7 @@ public final class OutboundGuard {
     }
 
     /** The answer, cut off at the request's limit. */
-    public OutboundAnswer sendForExcerpt(OutboundRequest request) throws OutboundException {
+    public OutboundResponse sendForExcerpt(OutboundRequest request) throws OutboundException {
         return callTo(request.address()).send(request);
     }
 

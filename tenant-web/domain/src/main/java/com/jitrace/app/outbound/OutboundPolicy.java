@@ -48,7 +48,7 @@ public record OutboundPolicy(Set<String> listed, boolean loopback) {
         if (lists(host, port) || (loopback && addresses.stream().allMatch(InetAddress::isLoopbackAddress))) {
             return Optional.empty();
         }
-        if (!addresses.stream().allMatch(PublicAddress::is)) {
+        if (!addresses.stream().allMatch(PublicIpAddressCheck::is)) {
             return Optional.of(Reason.NOT_PUBLIC);
         }
         return encrypted ? Optional.empty() : Optional.of(Reason.NOT_ENCRYPTED);

@@ -1,18 +1,18 @@
 package com.jitrace.app.restore;
 
-import com.jitrace.app.goods.expected.ItemLists;
+import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.lot.LotForm;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.LotService;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.NameLot;
+import com.jitrace.app.goods.movement.command.NameLotCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.release.UnnamedLotQueries;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.SaveResult;
@@ -88,8 +88,9 @@ public class LostLotNamingService {
     }
 
     private List<FieldFault> assign(List<UnnamedLotQueries.Range> ranges, String label) {
-        for (Selection portion : portions(ranges)) {
-            if (movementService.record(new NameLot(portion, label)) instanceof RecordingResult.NotRecorded refused) {
+        for (GoodsSelection portion : portions(ranges)) {
+            if (movementService.record(new NameLotCommand(portion, label))
+                    instanceof RecordingResult.NotRecorded refused) {
                 return refused.refusals().stream()
                         .map(refusal -> FieldFault.worded("", refusal.code(), refusal::sentence))
                         .toList();
@@ -99,16 +100,20 @@ public class LostLotNamingService {
     }
 
     /** A lot can have more items and batches than one record may name. */
-    private static List<Selection> portions(List<UnnamedLotQueries.Range> ranges) {
-        Pieces all = Pieces.of(ranges.stream()
-                .map(range -> new Pieces.Stretch(range.ref(), new Run.Span(range.firstIndex(), range.lastIndex())))
+    private static List<GoodsSelection> portions(List<UnnamedLotQueries.Range> ranges) {
+        ItemSet all = ItemSet.of(ranges.stream()
+                .map(range ->
+                        new ItemSet.Stretch(range.ref(), new ItemStateRun.Span(range.firstIndex(), range.lastIndex())))
                 .toList());
         return all.items().stream()
-                .flatMap(batch -> ItemLists.portions(List.of(batch)).stream())
-                .<Selection>map(portion -> new Selection.OfRanges(Pieces.ofItems(portion).stretches().stream()
-                        .map(one -> new Selection.Range(
-                                one.ref(), one.span().first(), one.span().last()))
-                        .toList()))
+                .flatMap(batch -> ItemListJoiner.portions(List.of(batch)).stream())
+                .<GoodsSelection>map(portion ->
+                        new GoodsSelection.OfRanges(ItemSet.ofItems(portion).stretches().stream()
+                                .map(one -> new GoodsSelection.Range(
+                                        one.ref(),
+                                        one.span().first(),
+                                        one.span().last()))
+                                .toList()))
                 .toList();
     }
 }

@@ -116,7 +116,7 @@ public class RestoreFinisher {
             if (restoreRepository.lockPending()) {
                 restoredLinkCloser.inControlDatabase(organisation, now);
                 suspended(restore)
-                        .filter(AccessKind::isInControlDatabase)
+                        .filter(SuspendedAccessKind::isInControlDatabase)
                         .forEach(kind -> suspendedAccessRepository.suspend(kind, organisation, administrators, now));
                 // an announced end cannot be undone, and may have been withdrawn after the backup
                 organisationRepository.postponeEnd(organisation, now + OrganisationEndService.NOTICE.toMillis());
@@ -141,7 +141,7 @@ public class RestoreFinisher {
         });
     }
 
-    private static Stream<AccessKind> suspended(PendingRestore restore) {
-        return restore.suspends() ? Stream.of(AccessKind.values()) : Stream.empty();
+    private static Stream<SuspendedAccessKind> suspended(PendingRestore restore) {
+        return restore.suspends() ? Stream.of(SuspendedAccessKind.values()) : Stream.empty();
     }
 }

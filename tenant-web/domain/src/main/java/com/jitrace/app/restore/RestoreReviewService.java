@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.ApiKeyService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -59,7 +59,7 @@ public class RestoreReviewService {
 
     public List<SuspendedAccess> suspended() {
         OrganisationId own = teamService.leader().organisation();
-        return Stream.of(AccessKind.values())
+        return Stream.of(SuspendedAccessKind.values())
                 .flatMap(kind -> inDatabaseOf(kind, () -> suspendedAccessRepository.list(kind, own)).stream())
                 .toList();
     }
@@ -75,7 +75,7 @@ public class RestoreReviewService {
 
     private boolean confirmEach(List<SuspendedAccess> chosen) {
         RequestOrigin.requireRecentFactor();
-        SignedIn admin = unitOfWork.user();
+        SignedInUser admin = unitOfWork.user();
         for (SuspendedAccess one : chosen) {
             inDatabaseOf(one.kind(), () -> {
                 suspendedAccessRepository.confirm(one.kind(), admin.organisation(), one.id());
@@ -89,11 +89,11 @@ public class RestoreReviewService {
     /** False when nothing with this id waits. */
     public boolean end(String id) {
         List<SuspendedAccess> chosen = withId(id);
-        SignedIn admin = unitOfWork.user();
+        SignedInUser admin = unitOfWork.user();
         for (SuspendedAccess one : chosen) {
             // their own use cases also end what a person or a key has set up
-            if ((one.kind() == AccessKind.PERSON && teamService.disable(id) instanceof TeamService.NotDone)
-                    || (one.kind() == AccessKind.KEY && !apiKeyService.revokeAny(id))) {
+            if ((one.kind() == SuspendedAccessKind.PERSON && teamService.disable(id) instanceof TeamService.NotDone)
+                    || (one.kind() == SuspendedAccessKind.KEY && !apiKeyService.revokeAny(id))) {
                 return false;
             }
             inDatabaseOf(one.kind(), () -> {
@@ -123,7 +123,7 @@ public class RestoreReviewService {
         return suspended().stream().filter(one -> one.id().equals(id)).toList();
     }
 
-    private <T> T inDatabaseOf(AccessKind kind, Supplier<T> work) {
+    private <T> T inDatabaseOf(SuspendedAccessKind kind, Supplier<T> work) {
         return kind.isInControlDatabase() ? unitOfWork.inControlDatabase(work) : unitOfWork.inTransaction(work);
     }
 }

@@ -1,4 +1,4 @@
 package com.jitrace.app.restore;
 
 /** A person, key or connection that waits for an administrator. */
-public record SuspendedAccess(AccessKind kind, String id, String name) {}
+public record SuspendedAccess(SuspendedAccessKind kind, String id, String name) {}

@@ -7,7 +7,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
-/** Suspends, confirms and ends each {@link AccessKind}. Each of their tables has a column {@code suspended_at}. */
+/** Suspends, confirms and ends each {@link SuspendedAccessKind}. Each of their tables has a column {@code suspended_at}. */
 @Dependent
 class SuspendedAccessRepository {
 
@@ -22,7 +22,7 @@ class SuspendedAccessRepository {
     }
 
     /** Suspends all of this kind that is in force. */
-    void suspend(AccessKind kind, OrganisationId organisation, List<String> administrators, long now) {
+    void suspend(SuspendedAccessKind kind, OrganisationId organisation, List<String> administrators, long now) {
         Sql change = switch (kind) {
             case PERSON -> Sql.of(", disabled_at = ? WHERE disabled_at = 0 AND id NOT IN (?)", now, administrators);
             case KEY -> Sql.of("WHERE revoked_at = 0 AND expires_at > ?", now);
@@ -39,7 +39,7 @@ class SuspendedAccessRepository {
                 .execute(session);
     }
 
-    List<SuspendedAccess> list(AccessKind kind, OrganisationId organisation) {
+    List<SuspendedAccess> list(SuspendedAccessKind kind, OrganisationId organisation) {
         return Sql.of(
                         "SELECT " + tableOf(kind).idColumn() + " AS access_id, "
                                 + tableOf(kind).nameSql() + " AS access_name FROM "
@@ -50,7 +50,7 @@ class SuspendedAccessRepository {
                         row -> new SuspendedAccess(kind, row.getString("access_id"), row.getString("access_name")));
     }
 
-    void confirm(AccessKind kind, OrganisationId organisation, String id) {
+    void confirm(SuspendedAccessKind kind, OrganisationId organisation, String id) {
         String change = switch (kind) {
             case PERSON -> ", disabled_at = 0";
             case KEY, PROVIDER -> "";
@@ -62,27 +62,27 @@ class SuspendedAccessRepository {
     }
 
     /** A key must have been revoked before. */
-    void end(AccessKind kind, OrganisationId organisation, String id) {
+    void end(SuspendedAccessKind kind, OrganisationId organisation, String id) {
         apply(
                 kind,
                 Sql.of(
-                        kind == AccessKind.PROVIDER
+                        kind == SuspendedAccessKind.PROVIDER
                                 ? "DELETE FROM " + tableOf(kind).name()
                                 : "UPDATE " + tableOf(kind).name() + " SET suspended_at = 0"),
                 organisation,
                 id);
     }
 
-    private void apply(AccessKind kind, Sql change, OrganisationId organisation, String id) {
+    private void apply(SuspendedAccessKind kind, Sql change, OrganisationId organisation, String id) {
         Sql.of("? WHERE ? AND " + tableOf(kind).idColumn() + " = ?", change, waiting(kind, organisation), id)
                 .execute(session);
     }
 
-    private static Sql waiting(AccessKind kind, OrganisationId organisation) {
+    private static Sql waiting(SuspendedAccessKind kind, OrganisationId organisation) {
         return Sql.of("suspended_at > 0 AND " + tableOf(kind).undecidedSql() + " AND ?", ownedBy(kind, organisation));
     }
 
-    private static Sql ownedBy(AccessKind kind, OrganisationId organisation) {
+    private static Sql ownedBy(SuspendedAccessKind kind, OrganisationId organisation) {
         return switch (kind) {
             case PERSON, PROVIDER -> Sql.of("organisation_id = ?", organisation.value());
             case KEY ->
@@ -91,7 +91,7 @@ class SuspendedAccessRepository {
         };
     }
 
-    private static AccessTable tableOf(AccessKind kind) {
+    private static AccessTable tableOf(SuspendedAccessKind kind) {
         return switch (kind) {
             case PERSON ->
                 new AccessTable(

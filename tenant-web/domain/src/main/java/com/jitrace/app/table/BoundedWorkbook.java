@@ -76,7 +76,7 @@ public final class BoundedWorkbook {
             Map.entry("c", Set.of("v", "is")),
             Map.entry("is", Set.of("t", "r")));
 
-    private final UnpackedBytes unpacked = new UnpackedBytes(UNPACKED_BYTES_MAX);
+    private final BoundedUnzipStream unpacked = new BoundedUnzipStream(UNPACKED_BYTES_MAX);
     private final XmlNameCounter names = new XmlNameCounter();
     private final SheetLayouts layouts;
     private final SharedTexts shared;
@@ -182,7 +182,7 @@ public final class BoundedWorkbook {
                 collectText(in, text);
                 shared.add(text.toString());
                 within(shared.size(), sharedMax, "shared texts");
-                within(shared.characters(), Spreadsheet.TABLE_BYTES_MAX, "characters of shared texts");
+                within(shared.characters(), XlsxWorkbookReader.TABLE_BYTES_MAX, "characters of shared texts");
             } else if (event == START_ELEMENT) {
                 skip(in);
             }
@@ -298,7 +298,7 @@ public final class BoundedWorkbook {
 
     private String counted(String text) throws XMLStreamException {
         partCharacters += text.length();
-        within(partCharacters, Spreadsheet.TABLE_BYTES_MAX, "characters in a part");
+        within(partCharacters, XlsxWorkbookReader.TABLE_BYTES_MAX, "characters in a part");
         return text;
     }
 

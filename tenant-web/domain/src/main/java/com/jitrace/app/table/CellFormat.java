@@ -24,7 +24,7 @@ public final class CellFormat {
     /** The numbers of a workbook are 64-bit ones (xsd:double), which end here. A larger exponent would be written out as so many zeros. */
     private static final int EXPONENT_MAX = 308;
 
-    private static final MathContext SHOWN = new MathContext(IdentifierDoubts.KEPT_DIGITS);
+    private static final MathContext SHOWN = new MathContext(DamagedIdentifierDetector.KEPT_DIGITS);
     private static final LocalDateTime DAY_ZERO = LocalDateTime.of(1899, 12, 30, 0, 0);
 
     private final String code;
@@ -68,7 +68,7 @@ public final class CellFormat {
         }
         BigDecimal number =
                 stored.signum() == 0 ? BigDecimal.ZERO : stored.round(SHOWN).stripTrailingZeros();
-        return exponent >= IdentifierDoubts.KEPT_DIGITS
+        return exponent >= DamagedIdentifierDetector.KEPT_DIGITS
                 ? number.toString()
                 : show(number, from1904 ? DAYS_FROM_1900_TO_1904 : 0);
     }

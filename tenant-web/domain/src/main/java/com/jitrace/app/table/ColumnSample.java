@@ -23,7 +23,7 @@ public record ColumnSample(List<String> cells) {
         return cells.isEmpty() ? "" : cells.getFirst();
     }
 
-    public boolean fits(ValueKind kind) {
+    public boolean fits(CellValueKind kind) {
         return cells.stream().anyMatch(kind::admits);
     }
 
@@ -53,7 +53,7 @@ public record ColumnSample(List<String> cells) {
     /** Whether each could name a thing of its own. */
     public boolean tellsRowsApart() {
         return !numbersTheRows()
-                && fits(ValueKind.NEW_IDENTIFIER)
+                && fits(CellValueKind.NEW_IDENTIFIER)
                 && cells.stream().distinct().count() == cells.size();
     }
 

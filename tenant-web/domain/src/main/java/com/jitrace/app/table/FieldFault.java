@@ -1,7 +1,7 @@
 package com.jitrace.app.table;
 
 import com.jitrace.app.text.BilingualText;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.text.Texts;
 import java.util.function.Function;
 
@@ -14,7 +14,7 @@ import java.util.function.Function;
  * @param value the faulty one, cut to 100 characters; or ""
  * @param suggestion what was expected or may be meant, or ""
  */
-public record FieldFault(int line, String field, Sentence why, String code, String value, String suggestion) {
+public record FieldFault(int line, String field, LocalisableMessage why, String code, String value, String suggestion) {
     public static final int VALUE_CHARACTERS_MAX = 100;
 
     public FieldFault {
@@ -26,17 +26,20 @@ public record FieldFault(int line, String field, Sentence why, String code, Stri
         return cell.substring(0, Math.min(cell.length(), VALUE_CHARACTERS_MAX));
     }
 
-    public FieldFault(int line, String field, Sentence why) {
+    public FieldFault(int line, String field, LocalisableMessage why) {
         this(line, field, why, why.key(), "", "");
     }
 
     public static FieldFault of(String field, String key, Object... arguments) {
-        return new FieldFault(0, field, Sentence.of(key, arguments));
+        return new FieldFault(0, field, LocalisableMessage.of(key, arguments));
     }
 
     /** For a fault that a pack or a rule puts into words itself. */
     public static FieldFault worded(String field, String code, Function<Texts, String> words) {
-        return new FieldFault(0, field, Sentence.ofPack(BilingualText.by(language -> words.apply(Texts.in(language)))))
+        return new FieldFault(
+                        0,
+                        field,
+                        LocalisableMessage.ofPack(BilingualText.by(language -> words.apply(Texts.in(language)))))
                 .withCode(code);
     }
 

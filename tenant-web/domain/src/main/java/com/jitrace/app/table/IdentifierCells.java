@@ -29,14 +29,14 @@ public final class IdentifierCells {
 
     private IdentifierCells() {}
 
-    public static UnaryOperator<String> reader(Stream<String> column, ValueKind kind) {
+    public static UnaryOperator<String> reader(Stream<String> column, CellValueKind kind) {
         UnaryOperator<String> asWritten = readerAsWritten(column);
         return cell -> {
             if (cell.isEmpty()) {
                 return cell;
             }
             String bare = SheetGrid.inDigits(withoutGuard(asWritten.apply(cell)), 1);
-            if (kind == ValueKind.NEW_IDENTIFIER) {
+            if (kind == CellValueKind.NEW_IDENTIFIER) {
                 return SpellingNormaliser.plain(bare);
             }
             return isPlaceholder(bare)

@@ -1,7 +1,7 @@
 package com.jitrace.app.table;
 
 import com.jitrace.app.text.SpellingNormaliser;
-import com.jitrace.app.text.WrittenYesNo;
+import com.jitrace.app.text.YesNoParser;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -45,6 +45,6 @@ public enum RowStatus {
     public static RowStatus ofFlag(String cell) {
         return cell.isEmpty()
                 ? GOOD
-                : WrittenYesNo.read(cell).map(rejected -> rejected ? BAD : GOOD).orElseGet(() -> of(cell));
+                : YesNoParser.read(cell).map(rejected -> rejected ? BAD : GOOD).orElseGet(() -> of(cell));
     }
 }

@@ -2,7 +2,7 @@ package com.jitrace.app.table;
 
 import java.util.List;
 
-/** What became of a form or of a {@link FieldFile}. */
+/** What became of a form or of a {@link MappedTable}. */
 public sealed interface SaveResult {
     /**
      * All rows are stored, or were so already.

@@ -21,7 +21,7 @@ final class SharedTexts {
         characters += text.length();
         latest.add(text);
         if (latest.size() == BLOCK_TEXTS) {
-            blocks.add(new PackedTexts(latest));
+            blocks.add(new CompactStringList(latest));
             latest.clear();
         }
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.table;
 
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import java.text.Normalizer;
 import java.util.AbstractList;
 import java.util.ArrayList;
@@ -35,16 +35,16 @@ final class SheetGrid {
     private static final Pattern SCIENTIFIC = Pattern.compile("([1-9])[.,]([0-9]{1,17})[eE]\\+([0-9]{1,2})");
     private static final Pattern TERMINAL_COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
 
-    private final TableKind kind;
+    private final ImportTableLimits kind;
     private final boolean placed;
     private final List<List<String>> rows = new ArrayList<>();
     private final List<Integer> lines = new ArrayList<>();
-    private final List<Sentence> notes = new ArrayList<>();
+    private final List<LocalisableMessage> notes = new ArrayList<>();
     private final Map<Integer, Integer> namesByRow = new HashMap<>();
     private int widest;
 
     /** @param placed whether cells know their column; in a text, a row of another length may have shifted */
-    SheetGrid(TableKind kind, boolean placed) {
+    SheetGrid(ImportTableLimits kind, boolean placed) {
         this.kind = kind;
         this.placed = placed;
     }
@@ -60,8 +60,8 @@ final class SheetGrid {
             throw new UnreadableTableException("table.too-many-rows", kind.rowsMax());
         }
         widest = Math.clamp(cells.size(), widest, kind.columnsMax());
-        if ((long) widest * rows.size() > TableKind.CELLS_MAX) {
-            throw new UnreadableTableException("table.too-many-rows", TableKind.CELLS_MAX / widest);
+        if ((long) widest * rows.size() > ImportTableLimits.CELLS_MAX) {
+            throw new UnreadableTableException("table.too-many-rows", ImportTableLimits.CELLS_MAX / widest);
         }
         rows.add(compact(
                 cells.stream().limit(kind.columnsMax()).map(SheetGrid::tidy).toList(), rows));
@@ -79,15 +79,15 @@ final class SheetGrid {
                 shared[column] = "";
             } else if (same.equals(shared[column])) {
                 shared[column] = same;
-                own += previous instanceof PackedTexts ? 1 : 0; // which gives a new string each time
+                own += previous instanceof CompactStringList ? 1 : 0; // which gives a new string each time
             } else {
                 own++;
             }
         }
-        return own > OWN_TEXTS_MAX ? new PackedTexts(cells) : List.of(shared);
+        return own > OWN_TEXTS_MAX ? new CompactStringList(cells) : List.of(shared);
     }
 
-    TableKind kind() {
+    ImportTableLimits kind() {
         return kind;
     }
 
@@ -95,7 +95,7 @@ final class SheetGrid {
         return rows.size();
     }
 
-    void note(Sentence note) {
+    void note(LocalisableMessage note) {
         notes.add(note);
     }
 
@@ -180,7 +180,7 @@ final class SheetGrid {
             throw new UnreadableTableException("table.no-header", lines.get(head));
         }
         if (head > 0) {
-            note(Sentence.of("table.title", lines.get(head)));
+            note(LocalisableMessage.of("table.title", lines.get(head)));
         }
         dropReportRows(head);
         int end = rows.size();
@@ -213,10 +213,10 @@ final class SheetGrid {
         boolean onlyTotals = true;
         for (int at = head + 1; at < rows.size(); at++) {
             List<String> row = rows.get(at);
-            boolean total = ReportRows.isTotal(row, rows.get(kept - 1), at == rows.size() - 1);
-            boolean ofReport =
-                    (total || ReportRows.isFooter(row, belowTotal)) && !ReportRows.isFullOfData(row, rows.get(head));
-            boolean underlines = at == head + 1 && row.stream().allMatch(ReportRows::isFiller);
+            boolean total = NonDataRowDetector.isTotal(row, rows.get(kept - 1), at == rows.size() - 1);
+            boolean ofReport = (total || NonDataRowDetector.isFooter(row, belowTotal))
+                    && !NonDataRowDetector.isFullOfData(row, rows.get(head));
+            boolean underlines = at == head + 1 && row.stream().allMatch(NonDataRowDetector::isFiller);
             if ((ofReport || underlines || repeatsHead(row, head)) && !hasKey(row)) {
                 dropped.add(lines.get(at));
                 belowTotal |= total;
@@ -232,8 +232,8 @@ final class SheetGrid {
         if (!dropped.isEmpty()) {
             note(
                     dropped.size() == 1 && onlyTotals
-                            ? Sentence.of("table.total", dropped.getFirst())
-                            : Sentence.of(
+                            ? LocalisableMessage.of("table.total", dropped.getFirst())
+                            : LocalisableMessage.of(
                                     "table.report-rows",
                                     dropped.size(),
                                     dropped.stream()

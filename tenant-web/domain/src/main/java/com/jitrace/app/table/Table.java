@@ -1,6 +1,6 @@
 package com.jitrace.app.table;
 
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ import org.apache.commons.csv.CSVRecord;
  * @param lines for each row, the number that a spreadsheet program shows beside it
  * @param notes what the reader decided or left out, for the person who brought the file
  */
-public record Table(List<String> header, List<List<String>> rows, List<Integer> lines, List<Sentence> notes) {
+public record Table(List<String> header, List<List<String>> rows, List<Integer> lines, List<LocalisableMessage> notes) {
     /** Stands for a formula that no program has computed. */
     public static final String NOT_COMPUTED = "#FORMULA?";
 
@@ -73,14 +73,14 @@ public record Table(List<String> header, List<List<String>> rows, List<Integer> 
     }
 
     /** The notes, and one that names the columns which have values and are not used. */
-    public List<Sentence> notes(IntPredicate used) {
+    public List<LocalisableMessage> notes(IntPredicate used) {
         String unused = IntStream.range(0, header.size())
                 .filter(column -> !used.test(column) && hasValues(column))
                 .mapToObj(this::name)
                 .collect(Collectors.joining(", "));
         return unused.isEmpty()
                 ? notes
-                : Stream.concat(notes.stream(), Stream.of(Sentence.of("table.unused", unused)))
+                : Stream.concat(notes.stream(), Stream.of(LocalisableMessage.of("table.unused", unused)))
                         .toList();
     }
 
@@ -96,7 +96,7 @@ public record Table(List<String> header, List<List<String>> rows, List<Integer> 
     }
 
     /** The same table with one more note. */
-    public Table with(Sentence note) {
+    public Table with(LocalisableMessage note) {
         return new Table(
                 header,
                 rows,
@@ -127,7 +127,7 @@ public record Table(List<String> header, List<List<String>> rows, List<Integer> 
                     out.setLength(0);
                 }
             }
-            for (Sentence note : notes) {
+            for (LocalisableMessage note : notes) {
                 printer.printRecord(Stream.concat(Stream.of(NOTE, note.key()), note.arguments().stream())
                         .toList());
             }
@@ -141,12 +141,12 @@ public record Table(List<String> header, List<List<String>> rows, List<Integer> 
     public static Table parse(String text) {
         List<List<String>> rows = new ArrayList<>();
         List<Integer> lines = new ArrayList<>();
-        List<Sentence> notes = new ArrayList<>();
+        List<LocalisableMessage> notes = new ArrayList<>();
         try (CSVParser parser = CSVParser.parse(text, CSVFormat.RFC4180)) {
             for (CSVRecord line : parser) {
                 List<String> cells = line.toList();
                 if (cells.size() > 1 && cells.getFirst().equals(NOTE)) {
-                    notes.add(new Sentence(cells.get(1), cells.subList(2, cells.size())));
+                    notes.add(new LocalisableMessage(cells.get(1), cells.subList(2, cells.size())));
                 } else if (!text.startsWith("\n", (int) line.getCharacterPosition())
                         && !text.startsWith("\r", (int) line.getCharacterPosition())) {
                     rows.add(SheetGrid.compact(cells, rows));

@@ -1,6 +1,6 @@
 package com.jitrace.app.table;
 
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
@@ -31,7 +31,7 @@ public final class TextEncoding {
     private TextEncoding() {}
 
     /** The encoding in which the whole file is well-formed text. */
-    static Charset charsetOf(byte[] bytes, Consumer<Sentence> notes) throws UnreadableTableException {
+    static Charset charsetOf(byte[] bytes, Consumer<LocalisableMessage> notes) throws UnreadableTableException {
         String head = head(bytes);
         if (Stream.of(
                         "\u00D0\u00CF\u0011",
@@ -56,7 +56,7 @@ public final class TextEncoding {
             SAMPLE.matcher(text)
                     .results()
                     .findFirst()
-                    .ifPresent(sample -> notes.accept(Sentence.of("table.code-page", sample.group())));
+                    .ifPresent(sample -> notes.accept(LocalisableMessage.of("table.code-page", sample.group())));
         }
         if (text.chars().anyMatch(c -> c == 0)) {
             throw new UnreadableTableException("table.encoding");

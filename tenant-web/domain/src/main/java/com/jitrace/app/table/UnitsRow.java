@@ -1,7 +1,7 @@
 package com.jitrace.app.table;
 
-import com.jitrace.app.text.Sentence;
-import com.jitrace.app.text.WrittenNumber;
+import com.jitrace.app.text.LocalisableMessage;
+import com.jitrace.app.text.NumberParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -24,7 +24,7 @@ public final class UnitsRow {
         boolean hasUnit = false;
         for (int column = 0; column < header.size(); column++) {
             String cell = Table.cell(table.rows().getFirst(), column);
-            if (ReportRows.isFiller(cell) || ColumnHeader.MEASURE.test(cell)) {
+            if (NonDataRowDetector.isFiller(cell) || ColumnHeader.MEASURE.test(cell)) {
                 continue;
             }
             Matcher unit = UNIT.matcher(cell);
@@ -40,7 +40,7 @@ public final class UnitsRow {
         int size = table.rows().size();
         return hasUnit
                 ? new Table(header, table.rows().subList(1, size), table.lines().subList(1, size), table.notes())
-                        .with(Sentence.of("table.units-row", table.line(1)))
+                        .with(LocalisableMessage.of("table.units-row", table.line(1)))
                 : table;
     }
 
@@ -48,6 +48,6 @@ public final class UnitsRow {
     private static boolean isMeasured(Table table, int column) {
         return !ColumnHeader.isKnown(table.header().get(column))
                 && table.cells(column)
-                        .anyMatch(cell -> !WrittenNumber.meanings(cell, "").isEmpty());
+                        .anyMatch(cell -> !NumberParser.meanings(cell, "").isEmpty());
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.table;
 
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,16 +23,16 @@ final class WorkbookSheets {
         void read() throws IOException, UnreadableTableException;
     }
 
-    private final TableKind kind;
+    private final ImportTableLimits kind;
     private final List<String> row = new ArrayList<>();
     private SheetGrid grid;
     private MergedCells merged = new MergedCells(List.of());
     private @Nullable SheetGrid best;
     private Optional<UnreadableTableException> beyondLimit = Optional.empty();
-    private int bytesLeft = Spreadsheet.TABLE_BYTES_MAX;
+    private int bytesLeft = XlsxWorkbookReader.TABLE_BYTES_MAX;
     private int hiddenRows;
 
-    WorkbookSheets(TableKind kind) {
+    WorkbookSheets(ImportTableLimits kind) {
         this.kind = kind;
         this.grid = new SheetGrid(kind, true);
     }
@@ -50,9 +50,9 @@ final class WorkbookSheets {
             fault = Optional.of(e); // counts only if this sheet is the table
         }
         if (hiddenRows > 0) {
-            grid.note(Sentence.of("table.hidden", hiddenRows));
+            grid.note(LocalisableMessage.of("table.hidden", hiddenRows));
         }
-        name.ifPresent(one -> grid.note(Sentence.of("table.sheet", one)));
+        name.ifPresent(one -> grid.note(LocalisableMessage.of("table.sheet", one)));
         if (best == null || grid.likeness() > best.likeness()) {
             best = grid;
             beyondLimit = fault;
@@ -62,7 +62,7 @@ final class WorkbookSheets {
     void put(int line, int column, String text) throws IOException, UnreadableTableException {
         bytesLeft -= utf8Bytes(text);
         if (bytesLeft < 0) {
-            throw new IOException("the cells have more than " + Spreadsheet.TABLE_BYTES_MAX + " bytes of text");
+            throw new IOException("the cells have more than " + XlsxWorkbookReader.TABLE_BYTES_MAX + " bytes of text");
         }
         if (column < kind.columnsMax()) {
             row.addAll(Collections.nCopies(Math.max(0, column + 1 - row.size()), ""));

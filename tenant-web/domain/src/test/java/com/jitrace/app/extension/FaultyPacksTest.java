@@ -197,7 +197,7 @@ class FaultyPacksTest {
     void tooMuchIsNotRead(String method) {
         assertThat(provoke(method, LONG, () -> Collections.nCopies(Integer.MAX_VALUE, ""))
                         .cause())
-                .isEqualTo("PackAnswerTooLargeException");
+                .isEqualTo("AnswerTooLarge");
     }
 
     @Test

@@ -23,16 +23,16 @@ class AdministrativeDivisionsTest {
         List<ChineseDivision> counties =
                 ChineseDivision.all().filter(ChineseDivision::isCounty).toList();
         assertThat(counties.size() + WITHOUT_COUNTIES.size()).isEqualTo(2_978);
-        assertThat(WITHOUT_COUNTIES.stream().flatMap(address -> new TypedPlace(address, "").area().stream()))
+        assertThat(WITHOUT_COUNTIES.stream().flatMap(address -> new UnresolvedPlaceInput(address, "").area().stream()))
                 .containsExactly("CN-4419", "CN-4420", "CN-4604", "CN-6202");
         List<String> wrong = new ArrayList<>();
         for (ChineseDivision county : counties) {
             String province = county.province().name();
             String address = Regions.name(county.code(), Language.CHINESE);
-            for (TypedPlace place : List.of(
-                    new TypedPlace(address, ""),
-                    new TypedPlace("", address + "人民路1号"),
-                    new TypedPlace(province, county.chineseInProvince(), "中国"))) {
+            for (UnresolvedPlaceInput place : List.of(
+                    new UnresolvedPlaceInput(address, ""),
+                    new UnresolvedPlaceInput("", address + "人民路1号"),
+                    new UnresolvedPlaceInput(province, county.chineseInProvince(), "中国"))) {
                 if (!place.area().equals(Optional.of(county.code()))) {
                     wrong.add(place + " " + place.area());
                 }
@@ -48,7 +48,8 @@ class AdministrativeDivisionsTest {
         long certain = 0;
         for (ChineseDivision division : all) {
             String province = division.province().code();
-            for (TypedPlace place : List.of(new TypedPlace(division.name(), ""), new TypedPlace("", division.name()))) {
+            for (UnresolvedPlaceInput place : List.of(
+                    new UnresolvedPlaceInput(division.name(), ""), new UnresolvedPlaceInput("", division.name()))) {
                 certain += place.certain().isPresent() ? 1 : 0;
                 if (!place.certain().orElse(province).equals(province)
                         || (place.certain().isEmpty()
@@ -58,7 +59,7 @@ class AdministrativeDivisionsTest {
                 }
             }
             Regions.read(division.name()).filter(code -> !code.equals(province)).ifPresent(wrong::add);
-            TypedAreas.read(division.name()).codes().stream()
+            AreaListInput.read(division.name()).codes().stream()
                     .filter(code -> !code.equals(division.code()))
                     .forEach(code -> wrong.add(division.name() + " " + code));
         }
@@ -106,7 +107,7 @@ class AdministrativeDivisionsTest {
     })
     void anAddressGivesItsFinestAreaOrAQuestion(
             @Nullable String region, @Nullable String city, @Nullable String area, @Nullable String recorded) {
-        TypedPlace place = new TypedPlace(Objects.toString(region, ""), Objects.toString(city, ""));
+        UnresolvedPlaceInput place = new UnresolvedPlaceInput(Objects.toString(region, ""), Objects.toString(city, ""));
         assertThat(place.area()).isEqualTo(Optional.ofNullable(area));
         if (area != null) {
             assertThat(place.recordedCity()).isEqualTo(Objects.toString(recorded, ""));
@@ -115,12 +116,12 @@ class AdministrativeDivisionsTest {
 
     @Test
     void aQuestionHasItsChoices() {
-        assertThat(new TypedPlace("", "朝阳区").choices()).containsExactly("CN-110105", "CN-220104");
-        assertThat(new TypedPlace("广东省长沙市", "").choices()).containsExactly("CN-GD", "CN-4301");
+        assertThat(new UnresolvedPlaceInput("", "朝阳区").choices()).containsExactly("CN-110105", "CN-220104");
+        assertThat(new UnresolvedPlaceInput("广东省长沙市", "").choices()).containsExactly("CN-GD", "CN-4301");
         assertThat(AdministrativeDivisions.proposals("汕头"))
                 .startsWith("CN-4405")
                 .contains("CN-440514");
-        assertThat(new TypedPlace("", "Springfield", "US").choices()).contains("US-IL.springfield");
+        assertThat(new UnresolvedPlaceInput("", "Springfield", "US").choices()).contains("US-IL.springfield");
     }
 
     @Test
@@ -147,10 +148,10 @@ class AdministrativeDivisionsTest {
                 "Beijing, Sichuan | CN-BJ CN-SC"
             })
     void aTerritoryCanHaveCitiesAndIsReadBackAsItIsWritten(String typed, String codes) {
-        TypedAreas areas = new TypedAreas(Set.of(codes.split(" ", -1)), List.of());
-        assertThat(TypedAreas.read(typed)).isEqualTo(areas);
+        AreaListInput areas = new AreaListInput(Set.of(codes.split(" ", -1)), List.of());
+        assertThat(AreaListInput.read(typed)).isEqualTo(areas);
         for (Language language : Language.CONSOLE) {
-            assertThat(TypedAreas.read(TypedAreas.write(areas.codes(), language)))
+            assertThat(AreaListInput.read(AreaListInput.write(areas.codes(), language)))
                     .isEqualTo(areas);
         }
     }
@@ -160,7 +161,7 @@ class AdministrativeDivisionsTest {
             delimiter = '|',
             value = {"市中区", "汕头市潮州市", "汕头市东部", "Lyon", "Lyon + 900 km", "汕头 + 50 km"})
     void aTerritoryIsNeverGuessed(String typed) {
-        assertThat(TypedAreas.read(typed)).isEqualTo(new TypedAreas(Set.of(), List.of(typed)));
+        assertThat(AreaListInput.read(typed)).isEqualTo(new AreaListInput(Set.of(), List.of(typed)));
     }
 
     @Test

@@ -44,7 +44,7 @@ class AreaHierarchyTest {
     @ParameterizedTest
     @CsvSource({"FR,FR", "FR-ZZZ,FR", "CA,CA", "ES-B,ES-B"})
     void aFormReadsBackThePlaceThatItShows(String stored, String read) {
-        assertThat(new TypedPlace(AreaHierarchy.asTyped(stored, Language.CHINESE), "").certain())
+        assertThat(new UnresolvedPlaceInput(AreaHierarchy.asTyped(stored, Language.CHINESE), "").certain())
                 .contains(read);
     }
 

@@ -6,15 +6,15 @@ import com.jitrace.app.goods.fileimport.MovementImportService;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.PackGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.supply.assembly.AsBuilt;
+import com.jitrace.app.supply.assembly.AsBuiltComparison;
 import com.jitrace.app.supply.assembly.AssemblyService;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.testing.TestApplication;
@@ -41,7 +41,8 @@ class BetweenOrganisationsIT {
     private static final TestChannel WINE = TestChannel.of("Walled");
     private static final TestOrganisation RIVAL = TestOrganisation.brand(APPLICATION, "Rival");
     private static final String CODE = "partners.not-for-shipping";
-    private static final RecordingResult REFUSED = new RecordingResult.NotRecorded(List.of(new Refusal("", CODE)));
+    private static final RecordingResult REFUSED =
+            new RecordingResult.NotRecorded(List.of(new MovementRefusal("", CODE)));
 
     @Test
     void goodsGoOnlyToThoseWhomTheBrandLetsThePartnerSee() {
@@ -86,7 +87,7 @@ class BetweenOrganisationsIT {
         TestChannel.certified(WINE.asShop(() -> APPLICATION
                 .the(MovementService.class)
                 .record(new ShipGoods(
-                        new Selection.OfUnit(sscc),
+                        new GoodsSelection.OfUnit(sscc),
                         WINE.brand().party(WINE.brand()),
                         Optional.of(TestChannel.HAMBURG)))));
 
@@ -116,16 +117,16 @@ class BetweenOrganisationsIT {
     void aPartnerLearnsNothingOfTheBillOfAnItemThatItDoesNotHold() {
         WINE.ship(WINE.items(5, 5));
         WINE.receive(WINE.items(5, 5));
-        Supplier<AsBuilt> compare = () -> APPLICATION
+        Supplier<AsBuiltComparison> compare = () -> APPLICATION
                 .the(AssemblyService.class)
                 .compare(new AssemblyService.Scanned(WINE.code(5), List.of(), List.of()), true);
         assertThat(WINE.shop().as(Role.CLERK, compare).refusals())
-                .extracting(Refusal::code)
+                .extracting(MovementRefusal::code)
                 .as("the holder's answer comes from the bill")
                 .contains("assembly.no-bill");
         WINE.sell(WINE.items(5, 5));
         assertThat(WINE.shop().as(Role.CLERK, compare).refusals())
-                .extracting(Refusal::code)
+                .extracting(MovementRefusal::code)
                 .containsExactly("assembly.item-sold");
     }
 

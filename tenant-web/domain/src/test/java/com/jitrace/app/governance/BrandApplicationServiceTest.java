@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.goods.catalogue.Gtin;
-import com.jitrace.app.goods.catalogue.ProductWords;
+import com.jitrace.app.goods.catalogue.MinimalProductForm;
 import com.jitrace.app.governance.tier.PartnershipOfferService;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
@@ -69,7 +69,7 @@ class BrandApplicationServiceTest {
         assertThat(apply.get()).isInstanceOf(BrandApplicationService.Applied.class);
         admit("Grown");
 
-        SignedIn admin = APPLICATION
+        SignedInUser admin = APPLICATION
                 .the(AccountService.class)
                 .byId(partner.person(Role.DISTRIBUTOR).accountId())
                 .orElseThrow();
@@ -90,9 +90,9 @@ class BrandApplicationServiceTest {
         String key = ((BrandApplicationService.Applied) apply("Preparing")).key();
         String prefix =
                 applicantStatusService.look(key).orElseThrow().application().prefixes();
-        IntFunction<ProductWords> tea = number -> new ProductWords(
+        IntFunction<MinimalProductForm> tea = number -> new MinimalProductForm(
                 Gtin.withCheck("0" + prefix + String.valueOf(10_000 + number)).value(), "Tea", "");
-        assertThat(applicantStatusService.prepare(key, new ProductWords(BRAND.gtin(1), "", "")))
+        assertThat(applicantStatusService.prepare(key, new MinimalProductForm(BRAND.gtin(1), "", "")))
                 .map(FieldFault::code)
                 .containsExactly("import.name-length", "import.foreign-gtin");
         IntStream.range(0, 20).forEach(number -> applicantStatusService.prepare(key, tea.apply(number)));

@@ -3,7 +3,7 @@ package com.jitrace.app.governance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.key.KeyRepository;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -33,7 +33,7 @@ class ProposalSenderTest {
         // only the newest are listed
         APPLICATION.clock().move(Duration.ofSeconds(1));
         TestOrganisation shop = TestOrganisation.partner(APPLICATION, "Proposed", brand);
-        SignedIn operator = TestOrganisation.operator(APPLICATION).person(Role.OPERATOR);
+        SignedInUser operator = TestOrganisation.operator(APPLICATION).person(Role.OPERATOR);
         Callable<List<ProposalService.View>> listing = () -> APPLICATION.as(operator, proposalService::all);
         String id = listing.call().stream()
                 .filter(view -> view.about().contains(shop.name()))

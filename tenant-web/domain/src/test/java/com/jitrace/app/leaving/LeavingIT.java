@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ProblemReportService;
+import com.jitrace.app.consumer.report.ReportDescription;
 import com.jitrace.app.consumer.report.ReportKind;
-import com.jitrace.app.consumer.report.ReportWords;
 import com.jitrace.app.consumer.report.ReportedVerdict;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.consumer.verification.VerdictState;
@@ -14,7 +14,7 @@ import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.AccountService;
@@ -22,7 +22,7 @@ import com.jitrace.app.organisation.account.ApiKeyAuthenticator;
 import com.jitrace.app.organisation.account.ApiKeyIssuer;
 import com.jitrace.app.organisation.account.OrganisationCloser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.organisation.notification.Notifications;
@@ -87,7 +87,7 @@ class LeavingIT {
         assertThat(brand.as(Role.BRAND_ADMIN, dataExportService::fetch)).isEmpty();
 
         accountService.open(brand.id(), "second@moving", "Second", PASSWORD, Set.of(Role.BRAND_ADMIN));
-        SignedIn second = accountService.byLogin("second@moving").orElseThrow();
+        SignedInUser second = accountService.byLogin("second@moving").orElseThrow();
         ApprovalService approvalService = APPLICATION.the(ApprovalService.class);
         APPLICATION.as(
                 second,
@@ -142,7 +142,7 @@ class LeavingIT {
                 Role.BRAND_ADMIN,
                 () -> APPLICATION
                         .the(MovementService.class)
-                        .record(new ReleaseGoods(new Selection.Range(ref, 0, 0), "L-1", Optional.empty()))));
+                        .record(new ReleaseGoods(new GoodsSelection.Range(ref, 0, 0), "L-1", Optional.empty()))));
         String login = accountService.login(brand.person(Role.BRAND_USER).accountId());
         String key = APPLICATION.the(ApiKeyIssuer.class).issue(login, "line", Duration.ofDays(300));
         ProblemReport.Subject subject = new ProblemReport.Subject(brand.gtin(1), code(ref), "OPEN");
@@ -236,7 +236,7 @@ class LeavingIT {
                         .the(ProblemReportService.class)
                         .report(
                                 subject,
-                                new ReportWords(ReportKind.DIFFERS, "torn seal", "", "", ""),
+                                new ReportDescription(ReportKind.DIFFERS, "torn seal", "", "", ""),
                                 List.of(),
                                 new ReportedVerdict("en", "{}", new byte[0])))
                 .token();

@@ -24,13 +24,13 @@ import com.jitrace.app.organisation.account.PasswordLinkService;
 import com.jitrace.app.organisation.account.PasswordResetService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityLogService;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.signon.FakeProvider;
 import com.jitrace.app.organisation.signon.IdentityProvider;
 import com.jitrace.app.organisation.signon.IdentityProviderException;
-import com.jitrace.app.organisation.signon.ProviderKind;
+import com.jitrace.app.organisation.signon.IdentityProviderKind;
 import com.jitrace.app.organisation.signon.SignOnService;
 import com.jitrace.app.organisation.signon.SignOnSettingsService;
 import com.jitrace.app.organisation.tenancy.OrganisationActivity;
@@ -62,8 +62,8 @@ class AccessAfterRestoreIT extends RestoreFixture {
 
     @Test
     void keysAndPeopleWaitUntilTheirOwnAdministratorDecides() throws SQLException {
-        SignedIn clerk = colleague("clerk", Role.CLERK);
-        SignedIn leaver = colleague("leaver", Role.CLERK);
+        SignedInUser clerk = colleague("clerk", Role.CLERK);
+        SignedInUser leaver = colleague("leaver", Role.CLERK);
         String till = key(admin, "till");
         String leaked = key(admin, "leaked");
         String ofLeaver = key(leaver, "own");
@@ -124,7 +124,7 @@ class AccessAfterRestoreIT extends RestoreFixture {
             assertThat(asAdmin(() -> APPLICATION
                             .the(SignOnSettingsService.class)
                             .connect(new IdentityProvider(
-                                    ProviderKind.OTHER,
+                                    IdentityProviderKind.OTHER,
                                     APPLICATION.the(FakeProvider.class).issuer(),
                                     "jitrace",
                                     "secret",
@@ -164,7 +164,7 @@ class AccessAfterRestoreIT extends RestoreFixture {
     @Test
     void linksEndAlsoWhenKeysAreKeptAndAnAnnouncedEndGetsItsTimeAgain() throws SQLException {
         OrganisationEndService organisationEndService = APPLICATION.the(OrganisationEndService.class);
-        SignedIn clerk = colleague("clerk", Role.CLERK);
+        SignedInUser clerk = colleague("clerk", Role.CLERK);
         String key = key(clerk, "till");
         String invitation = TestPeople.invite(admin, "invited@" + brand.id(), Role.CLERK);
         String password = ((PasswordResetService.Link) asAdmin(
@@ -192,9 +192,9 @@ class AccessAfterRestoreIT extends RestoreFixture {
     @Test
     void theAccessFileKeepsOutADismissedAdministratorAnOldPasswordAndARevokedKey(@TempDir Path folder)
             throws Exception {
-        SignedIn dismissed = colleague("dismissed", Role.BRAND_ADMIN);
-        SignedIn careful = colleague("careful", Role.BRAND_ADMIN);
-        SignedIn same = colleague("same", Role.BRAND_ADMIN);
+        SignedInUser dismissed = colleague("dismissed", Role.BRAND_ADMIN);
+        SignedInUser careful = colleague("careful", Role.BRAND_ADMIN);
+        SignedInUser same = colleague("same", Role.BRAND_ADMIN);
         String key = key(admin, "leaked");
         String factor = "INSERT INTO jitracecontrol.factor VALUES ('%s', '" + admin.accountId()
                 + "', 'RECOVERY', '', '', 0, 0, 0)";
@@ -222,7 +222,7 @@ class AccessAfterRestoreIT extends RestoreFixture {
     @Test
     void anOperatorCanHelpAnOrganisationWhoseOnlyAdministratorIsYoungerThanTheBackup(@TempDir Path folder)
             throws Exception {
-        SignedIn former = colleague("former", Role.BRAND_ADMIN);
+        SignedInUser former = colleague("former", Role.BRAND_ADMIN);
         APPLICATION.as(former, () -> teamService.disable(admin.accountId()));
         List<String> dump = dump(Installed.CONTROL, "account");
         APPLICATION.as(brand.anotherPerson(Role.BRAND_ADMIN), () -> teamService.disable(former.accountId()));
@@ -272,11 +272,11 @@ class AccessAfterRestoreIT extends RestoreFixture {
                 .token();
     }
 
-    private SignedIn colleague(String name, Role role) {
+    private SignedInUser colleague(String name, Role role) {
         return TestPeople.colleague(admin, name + "@" + brand.id(), role);
     }
 
-    private String key(SignedIn of, String label) {
+    private String key(SignedInUser of, String label) {
         return APPLICATION
                 .as(of, () -> apiKeyService.create(new KeyRequest(label, Set.of(ALL), Duration.ofDays(9))))
                 .orElseThrow();
@@ -286,7 +286,7 @@ class AccessAfterRestoreIT extends RestoreFixture {
         return APPLICATION.the(ApiKeyAuthenticator.class).holder(key).isPresent();
     }
 
-    private static boolean signsIn(SignedIn who) {
+    private static boolean signsIn(SignedInUser who) {
         AccountService accountService = APPLICATION.the(AccountService.class);
         return accountService.signIn(accountService.login(who.accountId()), TestPeople.PASSWORD)
                 instanceof AccountService.Welcome;

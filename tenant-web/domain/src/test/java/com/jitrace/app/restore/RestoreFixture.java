@@ -2,7 +2,7 @@ package com.jitrace.app.restore;
 
 import com.jitrace.app.consumer.availability.ScanVerdictService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 abstract class RestoreFixture {
     static final TestApplication APPLICATION = TestApplication.running();
     final TestOrganisation brand = TestOrganisation.brand(APPLICATION, "Restored");
-    final SignedIn admin = brand.person(Role.BRAND_ADMIN);
+    final SignedInUser admin = brand.person(Role.BRAND_ADMIN);
     final Databases databases = APPLICATION.the(Databases.class);
     final RestoreReviewService restoreReviewService = APPLICATION.the(RestoreReviewService.class);
     final ScanVerdictService scanVerdictService = APPLICATION.the(ScanVerdictService.class);

@@ -14,16 +14,16 @@ import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.adoption.SerialAdoptionService;
-import com.jitrace.app.goods.adoption.SerialForm;
+import com.jitrace.app.goods.adoption.SerialListOptions;
 import com.jitrace.app.goods.code.HiddenCodes;
 import com.jitrace.app.goods.lot.LotForm;
 import com.jitrace.app.goods.lot.LotService;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.NameLot;
+import com.jitrace.app.goods.movement.command.NameLotCommand;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.background.WorkKind;
@@ -124,7 +124,7 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
                 .isInstanceOfSatisfying(
                         RecordingResult.NotRecorded.class,
                         refused -> assertThat(refused.refusals())
-                                .extracting(Refusal::code)
+                                .extracting(MovementRefusal::code)
                                 .containsExactly("capture.lot-lost"));
         saveLot(product, "2020-01-31");
         nameLot(goods, 2, 2);
@@ -176,7 +176,7 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
         Backup saved = backUp();
         asAdmin(() -> APPLICATION
                 .the(SerialAdoptionService.class)
-                .adopt(brand.gtin(1), new SerialForm(true, false), List.of("SN-1")));
+                .adopt(brand.gtin(1), new SerialListOptions(true, false), List.of("SN-1")));
         APPLICATION.settleAndPublish();
 
         restoreWithNewerChain(saved);
@@ -264,7 +264,8 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
     }
 
     private RecordingResult naming(TestChannel goods, int first, int last, String lot) {
-        return asAdmin(() -> APPLICATION.the(MovementService.class).record(new NameLot(goods.items(first, last), lot)));
+        return asAdmin(
+                () -> APPLICATION.the(MovementService.class).record(new NameLotCommand(goods.items(first, last), lot)));
     }
 
     private List<String> faultsOfNaming(String lostLot, Form form) {

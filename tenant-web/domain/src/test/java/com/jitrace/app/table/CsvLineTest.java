@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CsvLineTest {
-    private static final TableKind KIND =
-            new TableKind(1 << 20, 100, 10, Set.of("code", "words")::contains, cell -> false);
+    private static final ImportTableLimits KIND =
+            new ImportTableLimits(1 << 20, 100, 10, Set.of("code", "words")::contains, cell -> false);
     private static final String CHARACTERS = "a1 ,;\t\r\n\"'=+-@";
 
     @Test

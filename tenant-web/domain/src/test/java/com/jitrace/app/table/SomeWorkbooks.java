@@ -48,7 +48,8 @@ public final class SomeWorkbooks {
 
     /** The code and arguments of each fault that the table has if this column is used. */
     static String faultsIn(Table table, int column) {
-        return new FieldFile(table, List.of(FileField.of("name")), new ColumnChoices(Map.of("name", column), Set.of()))
+        return new MappedTable(
+                        table, List.of(ImportField.of("name")), new ColumnChoices(Map.of("name", column), Set.of()))
                 .faults().stream()
                         .map(fault -> fault.code() + " " + fault.why().arguments())
                         .collect(Collectors.joining());

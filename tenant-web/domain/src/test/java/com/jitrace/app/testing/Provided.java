@@ -4,24 +4,24 @@ import com.jitrace.app.exchange.route.RouteFolders;
 import com.jitrace.app.extension.PluginReport;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.governance.OperatorKeys;
-import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.SignedInPrincipal;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.background.BackgroundExecutor;
 import com.jitrace.app.organisation.domainvalidation.DomainTokens;
-import com.jitrace.app.organisation.factor.PasskeySite;
+import com.jitrace.app.organisation.factor.PasskeyRelyingParty;
 import com.jitrace.app.organisation.job.JobFolder;
 import com.jitrace.app.organisation.key.KeyEncryptionKey;
 import com.jitrace.app.organisation.mail.MailSettings;
 import com.jitrace.app.organisation.mail.SmtpServer;
 import com.jitrace.app.organisation.mail.SmtpTransport;
+import com.jitrace.app.organisation.signon.AllowedIdentityProviders;
 import com.jitrace.app.organisation.signon.FakeProvider;
-import com.jitrace.app.organisation.signon.SignOnSettings;
 import com.jitrace.app.organisation.tenancy.DatabaseDeadline;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.outbound.OutboundGuard;
 import com.jitrace.app.restore.BackupState;
-import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.chain.gateway.ChainGateway;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -47,7 +47,7 @@ class Provided {
 
     private final ManualClock clock = new ManualClock();
     private final TestChain chain = new TestChain(clock);
-    private final ThreadLocal<SignedIn> signedIn = new ThreadLocal<>();
+    private final ThreadLocal<SignedInUser> signedIn = new ThreadLocal<>();
 
     TestChain chain() {
         return chain;
@@ -58,7 +58,7 @@ class Provided {
     }
 
     /** Sets the user for this thread. */
-    void signIn(SignedIn who) {
+    void signIn(SignedInUser who) {
         signedIn.set(who);
     }
 
@@ -80,8 +80,8 @@ class Provided {
 
     @Produces
     @Singleton
-    static PasskeySite passkeySite(BaseUrl site) {
-        return PasskeySite.of(site.value());
+    static PasskeyRelyingParty passkeySite(BaseUrl site) {
+        return PasskeyRelyingParty.of(site.value());
     }
 
     @Produces
@@ -140,8 +140,8 @@ class Provided {
 
     @Produces
     @Singleton
-    static SignOnSettings signOnSettings(BaseUrl site, FakeProvider provider) {
-        return SignOnSettings.read(site.value(), provider.issuer());
+    static AllowedIdentityProviders signOnSettings(BaseUrl site, FakeProvider provider) {
+        return AllowedIdentityProviders.read(site.value(), provider.issuer());
     }
 
     @Produces
@@ -207,8 +207,8 @@ class Provided {
 
     @Produces
     @Singleton
-    static ChainRules chainRules() {
-        return ChainRules.NEWEST;
+    static ChainRulesVersion chainRules() {
+        return ChainRulesVersion.NEWEST;
     }
 
     /** Longer than in the product, so that a busy machine fails no test. */

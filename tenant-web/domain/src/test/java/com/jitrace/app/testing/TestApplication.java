@@ -1,9 +1,9 @@
 package com.jitrace.app.testing;
 
 import com.jitrace.app.consumer.scananalysis.CheckCountWorker;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.background.BackgroundWork;
-import com.jitrace.app.organisation.background.NextTurn;
+import com.jitrace.app.organisation.background.NextWorkTurn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.background.WorkTurn;
@@ -151,7 +151,7 @@ public final class TestApplication {
     }
 
     /** Runs work like a request of a signed-in user. Events are delivered before and after it. */
-    public <T> T as(SignedIn who, Supplier<T> work) {
+    public <T> T as(SignedInUser who, Supplier<T> work) {
         deliverEvents();
         T result;
         try (Request request = request()) {
@@ -174,7 +174,7 @@ public final class TestApplication {
 
         private Request() {}
 
-        public void signIn(SignedIn who) {
+        public void signIn(SignedInUser who) {
             if (!isPresent(who.organisation())) {
                 throw new IllegalStateException(
                         who.organisationName() + " belongs to a finished test class; make it shared()");
@@ -284,7 +284,7 @@ public final class TestApplication {
         return Stream.generate(() -> runner.runNext(kind))
                 .takeWhile(Optional::isPresent)
                 .toList()
-                .contains(Optional.of(NextTurn.AT_ONCE));
+                .contains(Optional.of(NextWorkTurn.AT_ONCE));
     }
 
     private boolean work() {

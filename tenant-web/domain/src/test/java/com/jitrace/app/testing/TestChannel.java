@@ -9,7 +9,7 @@ import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.chain.entry.Act;
@@ -85,23 +85,23 @@ public record TestChannel(TestOrganisation brand, TestOrganisation shop, String 
         return shop.as(Role.DISTRIBUTOR, work);
     }
 
-    public Selection.Range items(int first, int last) {
-        return new Selection.Range(ref, first, last);
+    public GoodsSelection.Range items(int first, int last) {
+        return new GoodsSelection.Range(ref, first, last);
     }
 
     public String code(int index) {
         return TestCodes.of(ref).item(index).code().value();
     }
 
-    public void ship(Selection items) {
+    public void ship(GoodsSelection items) {
         certified(asBrand(() -> MOVEMENTS.record(new ShipGoods(items, shop.party(brand), Optional.of(LYON)))));
     }
 
-    public void receive(Selection items) {
+    public void receive(GoodsSelection items) {
         certified(asShop(() -> MOVEMENTS.record(new ReceiveGoods(items, Optional.of(HAMBURG)))));
     }
 
-    public void sell(Selection items) {
+    public void sell(GoodsSelection items) {
         certified(asShop(() -> MOVEMENTS.record(new SellGoods(items, HAMBURG))));
     }
 

@@ -8,7 +8,7 @@ import com.jitrace.app.governance.AdmissionService;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.OrganisationCloser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TestAccounts;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -35,7 +35,7 @@ public final class TestOrganisation {
     private final OrganisationId id;
     private final String name;
     private final String prefix;
-    private final Map<Role, SignedIn> people = new ConcurrentHashMap<>();
+    private final Map<Role, SignedInUser> people = new ConcurrentHashMap<>();
     private final AtomicInteger products = new AtomicInteger();
 
     private TestOrganisation(TestApplication application, Organisation organisation) {
@@ -164,17 +164,17 @@ public final class TestOrganisation {
         return ordered.ref();
     }
 
-    public SignedIn person(Role role) {
+    public SignedInUser person(Role role) {
         return people.computeIfAbsent(
                 role, wanted -> open(wanted == Role.OPERATOR ? Provided.OPERATOR_LOGIN : wanted + "@" + id, wanted));
     }
 
     /** A further user with this role, for what needs two persons. */
-    public SignedIn anotherPerson(Role role) {
+    public SignedInUser anotherPerson(Role role) {
         return open(role + "-" + NUMBERS.incrementAndGet() + "@" + id, role);
     }
 
-    private SignedIn open(String login, Role role) {
+    private SignedInUser open(String login, Role role) {
         AccountService accountService = application.the(AccountService.class);
         TestAccounts.open(accountService, id, login, role + " of " + name, role);
         return accountService.byLogin(login).orElseThrow();

@@ -3,7 +3,7 @@ package com.jitrace.app.testing;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.notification.Notifications;
 import com.jitrace.app.organisation.session.RequestOrigin;
@@ -17,19 +17,19 @@ public final class TestPeople {
 
     private TestPeople() {}
 
-    public static String invite(SignedIn by, String login, Role role) {
+    public static String invite(SignedInUser by, String login, Role role) {
         return ((TeamService.Invited) APPLICATION.as(
                         by, () -> APPLICATION.the(TeamService.class).invite(login, login, Set.of(role))))
                 .token();
     }
 
-    public static SignedIn join(String token) {
+    public static SignedInUser join(String token) {
         InvitationService.Joined joined = (InvitationService.Joined)
                 APPLICATION.the(InvitationService.class).accept(token, PASSWORD);
         return APPLICATION.the(AccountService.class).byLogin(joined.login()).orElseThrow();
     }
 
-    public static SignedIn colleague(SignedIn of, String login, Role role) {
+    public static SignedInUser colleague(SignedInUser of, String login, Role role) {
         return join(invite(of, login, role));
     }
 
@@ -40,7 +40,7 @@ public final class TestPeople {
     }
 
     /** Kind and argument of the person's unseen notifications. */
-    public static List<String> news(SignedIn who) {
+    public static List<String> news(SignedInUser who) {
         return APPLICATION.as(who, APPLICATION.the(Notifications.class)::unseen).stream()
                 .map(one -> one.kind() + " " + one.argument())
                 .toList();

@@ -2,7 +2,7 @@ package com.jitrace.app.testing;
 
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 @ApplicationScoped
 public class TestRule implements MovementRule {
     /** It borrows a text with two numbers. */
-    public static final Refusal REFUSAL = new Refusal("", "recall.secured").withArguments(7, 1200);
+    public static final MovementRefusal REFUSAL = new MovementRefusal("", "recall.secured").withArguments(7, 1200);
 
     public static final String SENTENCE = "7 of 1,200 items are off sale";
 
@@ -61,7 +61,7 @@ public class TestRule implements MovementRule {
     }
 
     @Override
-    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+    public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
         watcher.ifPresent(one -> one.accept(movement));
         if (!on) {
             return List.of();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.extension.editing.RuleSetDraftService;
 import com.jitrace.app.extension.editing.RuleSetNoteTask;
 import com.jitrace.app.extension.editing.RuleSetPublicationService;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.table.SaveResult;
 import java.nio.charset.StandardCharsets;
 
@@ -14,7 +14,7 @@ public final class TestRules {
     private TestRules() {}
 
     /** Imports it, tries it and publishes it, unless it is in force. */
-    public static void publish(SignedIn administrator, String json) {
+    public static void publish(SignedInUser administrator, String json) {
         TestApplication application = TestApplication.running();
         assertThat(application.as(
                         administrator,

@@ -5,8 +5,8 @@ import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ProblemReportService;
+import com.jitrace.app.consumer.report.ReportDescription;
 import com.jitrace.app.consumer.report.ReportKind;
-import com.jitrace.app.consumer.report.ReportWords;
 import com.jitrace.app.consumer.report.ReportedVerdict;
 import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.consumer.verification.VerdictService;
@@ -51,7 +51,7 @@ public record TestTroubles(TestChannel channel) {
     public ProblemReport report(int index, ReportKind kind, String details) {
         ProblemReport.Subject subject = new ProblemReport.Subject("", channel.code(index), "OPEN");
         ProblemReportService problemReportService = APPLICATION.the(ProblemReportService.class);
-        ReportWords words = new ReportWords(kind, details, "Cheap Bottles", "CN-BJ", "");
+        ReportDescription words = new ReportDescription(kind, details, "Cheap Bottles", "CN-BJ", "");
         String token = ((ProblemReportService.Reported) problemReportService.report(
                         subject, words, List.of(), new ReportedVerdict("en", "{}", new byte[0])))
                 .token();

@@ -8,7 +8,7 @@ import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.packing.CasePackingService;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -26,9 +26,9 @@ import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.supply.receiving.GateScanService;
 import com.jitrace.app.supply.receiving.ReceivingGateService;
 import com.jitrace.app.supply.registration.PartRegistrationService;
-import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.supply.specification.Specification;
+import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import com.jitrace.app.supply.specification.SpecificationText;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -62,7 +62,7 @@ public final class TestWorks {
 
     /** @param area where the supplier may work */
     public TestWorks(int seals, String area) {
-        List<Characteristic> wanted = ((SpecificationText.Read)
+        List<SpecificationCharacteristic> wanted = ((SpecificationText.Read)
                         SpecificationText.read("thickness; 2,50; -0,05; +0,05; mm; confidential"))
                 .characteristics();
         admin(
@@ -137,7 +137,7 @@ public final class TestWorks {
         settle();
         CasePackingService.Outcome packed = supplier(
                 PartPackingService.class,
-                partPackingService -> partPackingService.pack(new Selection.Range(ref, first, last), each, PLACE));
+                partPackingService -> partPackingService.pack(new GoodsSelection.Range(ref, first, last), each, PLACE));
         assertThat(packed).isInstanceOf(CasePackingService.Packed.class);
         settle();
         return supplier(CaseLabelService.class, CaseLabelService::cases).stream()
@@ -150,7 +150,7 @@ public final class TestWorks {
         recorded(supplier(
                 MovementService.class,
                 movementService -> movementService.record(
-                        new ShipGoods(new Selection.Range(ref, first, last), makerParty, PLACE))));
+                        new ShipGoods(new GoodsSelection.Range(ref, first, last), makerParty, PLACE))));
     }
 
     public void recorded(RecordingResult recorded) {

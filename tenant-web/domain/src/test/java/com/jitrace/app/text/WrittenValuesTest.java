@@ -24,7 +24,7 @@ class WrittenValuesTest {
                 "1E999999999|[]"
             })
     void aNumberHasAllItsMeanings(String typed, String meanings) {
-        assertThat(WrittenNumber.meanings(typed, "% vol")).hasToString(meanings);
+        assertThat(NumberParser.meanings(typed, "% vol")).hasToString(meanings);
     }
 
     @ParameterizedTest
@@ -43,7 +43,7 @@ class WrittenValuesTest {
                 "2026-12-18 14:00 CST|[]"
             })
     void aTimeHasAllItsMeanings(String typed, String meanings) {
-        assertThat(WrittenTime.meanings(typed).stream()
+        assertThat(DateTimeInput.meanings(typed).stream()
                         .map(time -> Instant.ofEpochMilli(time.millis(ZoneId.of("Asia/Shanghai"), 0)))
                         .toList())
                 .hasToString(meanings);

@@ -2,7 +2,7 @@ package com.jitrace.app.start;
 
 import com.jitrace.app.organisation.tenancy.DatabaseProvisioner;
 import com.jitrace.app.organisation.tenancy.DatabaseUpgrader;
-import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.sync.projection.CatchUpState;
 import com.jitrace.app.sync.projection.ChainIdentityGuard;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,7 +20,7 @@ class DatabaseStartup {
     private final ChainIdentityGuard chainIdentityGuard;
     private final DatabaseUpgrader databaseUpgrader;
     private final CatchUpState catchUpState;
-    private final Instance<ChainRules> rules;
+    private final Instance<ChainRulesVersion> rules;
 
     @Inject
     DatabaseStartup(
@@ -28,7 +28,7 @@ class DatabaseStartup {
             ChainIdentityGuard chainIdentityGuard,
             DatabaseUpgrader databaseUpgrader,
             CatchUpState catchUpState,
-            Instance<ChainRules> rules) {
+            Instance<ChainRulesVersion> rules) {
         this.rules = rules;
         this.databaseProvisioner = databaseProvisioner;
         this.chainIdentityGuard = chainIdentityGuard;

@@ -10,15 +10,19 @@ import jakarta.inject.Inject;
 class FirstAccountWorker implements BackgroundWorker {
     private final Settings settings;
     private final DemoSeeding demo;
-    private final OperatorLinks operators;
+    private final OperatorInvitationFile operatorInvitationFile;
     private final FirstBrandRequests firstBrand;
 
     @Inject
-    FirstAccountWorker(Settings settings, DemoSeeding demo, OperatorLinks operators, FirstBrandRequests firstBrand) {
+    FirstAccountWorker(
+            Settings settings,
+            DemoSeeding demo,
+            OperatorInvitationFile operatorInvitationFile,
+            FirstBrandRequests firstBrand) {
         this.firstBrand = firstBrand;
         this.settings = settings;
         this.demo = demo;
-        this.operators = operators;
+        this.operatorInvitationFile = operatorInvitationFile;
     }
 
     @Override
@@ -27,7 +31,7 @@ class FirstAccountWorker implements BackgroundWorker {
             demo.start(threads);
         } else {
             threads.start("operators", () -> {
-                operators.write();
+                operatorInvitationFile.write();
                 firstBrand.serve();
             });
         }

@@ -4,7 +4,7 @@ import com.jitrace.app.governance.customer.FirstBrandAdmissionService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.WorkOrigin;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -55,7 +55,7 @@ class FirstBrandCommand {
                 .findFirst()
                 .orElseThrow();
         user.actAs(
-                new SignedIn(
+                new SignedInUser(
                         InvitationService.BY_THE_INSTALLATION,
                         operators.id().value(),
                         "JiTrace",

@@ -36,7 +36,7 @@ class FirstBrandRequests {
         try {
             while (!Thread.currentThread().isInterrupted()) {
                 if (Files.exists(request)) {
-                    OperatorLinks.replace(request.resolveSibling("first-brand.answer"), answer(request));
+                    OperatorInvitationFile.replace(request.resolveSibling("first-brand.answer"), answer(request));
                 }
                 Thread.sleep(LOOK_EACH);
             }
@@ -60,7 +60,7 @@ class FirstBrandRequests {
                     Long.parseLong(lines.get(3)),
                     Long.parseLong(lines.get(4))))) {
                 case FirstBrandAdmissionService.Admitted admitted ->
-                    List.of("admitted", settings.baseUrl() + OperatorLinks.JOIN + admitted.token());
+                    List.of("admitted", settings.baseUrl() + OperatorInvitationFile.JOIN + admitted.token());
                 case FirstBrandAdmissionService.NotAdmitted not -> List.of("refused", not.reason());
             };
         } catch (IOException | RuntimeException e) {

@@ -6,14 +6,14 @@ import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.governance.OperatorKeys;
 import com.jitrace.app.organisation.background.BackgroundExecutor;
 import com.jitrace.app.organisation.domainvalidation.DomainTokens;
-import com.jitrace.app.organisation.domainvalidation.FileTokens;
-import com.jitrace.app.organisation.domainvalidation.NetworkTokens;
-import com.jitrace.app.organisation.factor.PasskeySite;
+import com.jitrace.app.organisation.domainvalidation.FileDomainTokens;
+import com.jitrace.app.organisation.domainvalidation.NetworkDomainTokens;
+import com.jitrace.app.organisation.factor.PasskeyRelyingParty;
 import com.jitrace.app.organisation.job.JobFolder;
 import com.jitrace.app.organisation.key.KeyEncryptionKey;
 import com.jitrace.app.organisation.mail.MailSettings;
 import com.jitrace.app.organisation.mail.MailTransport;
-import com.jitrace.app.organisation.signon.SignOnSettings;
+import com.jitrace.app.organisation.signon.AllowedIdentityProviders;
 import com.jitrace.app.organisation.tenancy.DatabaseDeadline;
 import com.jitrace.app.organisation.tenancy.DatabaseServers;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -23,8 +23,8 @@ import com.jitrace.app.outbound.OutboundGuard;
 import com.jitrace.app.outbound.OutboundPolicy;
 import com.jitrace.app.restore.BackupState;
 import com.jitrace.app.start.demo.DemoPlace;
-import com.jitrace.app.sync.chainstatus.ChainRules;
-import com.jitrace.app.sync.chainstatus.FirstRulesRepository;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
+import com.jitrace.app.sync.chainstatus.InitialChainRulesRepository;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.wiring.SeedFile;
 import jakarta.annotation.Resource;
@@ -56,7 +56,7 @@ public class InfrastructureProducers {
     private ManagedExecutorService threads;
 
     @Inject
-    private FirstRulesRepository firstRulesRepository;
+    private InitialChainRulesRepository initialChainRulesRepository;
 
     @SuppressWarnings("NullAway.Init")
     InfrastructureProducers() {
@@ -77,8 +77,8 @@ public class InfrastructureProducers {
 
     @Produces
     @Singleton
-    static PasskeySite passkeySite(BaseUrl site) {
-        return PasskeySite.of(site.value());
+    static PasskeyRelyingParty passkeySite(BaseUrl site) {
+        return PasskeyRelyingParty.of(site.value());
     }
 
     @Produces
@@ -116,8 +116,8 @@ public class InfrastructureProducers {
 
     @Produces
     @Singleton
-    SignOnSettings signOnSettings() {
-        return SignOnSettings.read(settings.baseUrl(), settings.identityProviders());
+    AllowedIdentityProviders signOnSettings() {
+        return AllowedIdentityProviders.read(settings.baseUrl(), settings.identityProviders());
     }
 
     @Produces
@@ -173,9 +173,10 @@ public class InfrastructureProducers {
     @Produces
     @Singleton
     DomainTokens domainProofs() {
-        DomainTokens network = new NetworkTokens(settings.nameServer(), new OutboundGuard(OutboundPolicy.PUBLIC_ONLY));
+        DomainTokens network =
+                new NetworkDomainTokens(settings.nameServer(), new OutboundGuard(OutboundPolicy.PUBLIC_ONLY));
         return settings.demo() && settings.loopback()
-                ? new FileTokens(settings.home().resolve("domain-proofs.csv"), network)
+                ? new FileDomainTokens(settings.home().resolve("domain-proofs.csv"), network)
                 : network;
     }
 
@@ -224,11 +225,12 @@ public class InfrastructureProducers {
 
     @Produces
     @Singleton
-    ChainRules chainRules(Databases databases, ChainGateway chain) {
+    ChainRulesVersion chainRules(Databases databases, ChainGateway chain) {
         return settings.rules()
                 .orElseGet(() -> settings.demo()
-                        ? ChainRules.NEWEST
-                        : databases.inControlTransaction(() -> firstRulesRepository.stored(chain.rulesOfPeers())));
+                        ? ChainRulesVersion.NEWEST
+                        : databases.inControlTransaction(
+                                () -> initialChainRulesRepository.stored(chain.rulesOfPeers())));
     }
 
     @Produces

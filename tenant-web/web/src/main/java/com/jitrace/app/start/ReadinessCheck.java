@@ -29,7 +29,7 @@ public class ReadinessCheck implements HealthCheck {
     private final StartupState startupState;
     private final Databases databases;
     private final DatabaseDeadline.Limit limit;
-    private final StartQueries startQueries;
+    private final DatabasePingQueries databasePingQueries;
 
     @Inject
     ReadinessCheck(
@@ -39,14 +39,14 @@ public class ReadinessCheck implements HealthCheck {
             StartupState startupState,
             Databases databases,
             DatabaseDeadline.Limit limit,
-            StartQueries startQueries) {
+            DatabasePingQueries databasePingQueries) {
         this.limit = limit;
         this.databases = databases;
         this.masterKeyChecker = masterKeyChecker;
         this.chain = chain;
         this.catchUpState = catchUpState;
         this.startupState = startupState;
-        this.startQueries = startQueries;
+        this.databasePingQueries = databasePingQueries;
     }
 
     @Override
@@ -106,7 +106,7 @@ public class ReadinessCheck implements HealthCheck {
 
     private String database() {
         try {
-            databases.readOnlyControl(startQueries::ping);
+            databases.readOnlyControl(databasePingQueries::ping);
             return "ok";
         } catch (RuntimeException e) {
             return "does not answer: " + e.getClass().getSimpleName();

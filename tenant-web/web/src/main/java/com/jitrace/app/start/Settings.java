@@ -1,11 +1,11 @@
 package com.jitrace.app.start;
 
-import com.jitrace.app.organisation.mail.MailTokens;
+import com.jitrace.app.organisation.mail.MailOAuthTokens;
 import com.jitrace.app.organisation.mail.MailTransport;
 import com.jitrace.app.organisation.mail.SmtpTransport;
 import com.jitrace.app.organisation.tenancy.AdministratorLogin;
 import com.jitrace.app.organisation.tenancy.DatabaseServers;
-import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -52,7 +52,7 @@ record Settings(
         Optional<MailTransport> mailServer,
         String identityProviders,
         String outboundHosts,
-        Optional<ChainRules> rules,
+        Optional<ChainRulesVersion> rules,
         Duration publicWait) {
     private static final String PUBLIC_WAIT_MILLIS = "1000";
 
@@ -82,20 +82,20 @@ record Settings(
                                 mailTokens(source))),
                 source.find("JITRACE_IDENTITY_PROVIDERS").orElse(""),
                 source.find("JITRACE_OUTBOUND_HOSTS").orElse(""),
-                source.find("JITRACE_CHAIN_RULES").map(ChainRules::read),
+                source.find("JITRACE_CHAIN_RULES").map(ChainRulesVersion::read),
                 Duration.ofMillis(Long.parseLong(Optional.ofNullable(property.apply("jitrace.public.wait.millis"))
                         .orElse(PUBLIC_WAIT_MILLIS))));
     }
 
-    private static Optional<MailTokens> mailTokens(Source source) {
+    private static Optional<MailOAuthTokens> mailTokens(Source source) {
         return source.find("JITRACE_MAIL_TOKEN_URL")
-                .map(url -> new MailTokens.Client(
+                .map(url -> new MailOAuthTokens.Client(
                         URI.create(url),
                         source.required("JITRACE_MAIL_CLIENT_ID"),
                         source.required("JITRACE_MAIL_CLIENT_SECRET"),
                         source.find("JITRACE_MAIL_SCOPE").orElse(""),
                         source.find("JITRACE_MAIL_REFRESH_TOKEN").orElse("")))
-                .map(client -> new MailTokens(client, Clock.systemUTC()));
+                .map(client -> new MailOAuthTokens(client, Clock.systemUTC()));
     }
 
     private static DatabaseServers databaseServers(Source source) {

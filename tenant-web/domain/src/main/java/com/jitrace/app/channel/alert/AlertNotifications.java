@@ -3,7 +3,7 @@ package com.jitrace.app.channel.alert;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
-import com.jitrace.app.organisation.notification.AlertRoute;
+import com.jitrace.app.organisation.notification.DiversionRoute;
 import com.jitrace.app.organisation.notification.NewNotification;
 import com.jitrace.app.organisation.notification.Notification;
 import com.jitrace.app.organisation.notification.NotificationCreator;
@@ -95,7 +95,7 @@ class AlertNotifications implements DomainEventListener {
         String subject = finding.kind() + " " + (names.isEmpty() ? "#" + alert.id() : names);
         // a destination that is a whole region is named by its city with the most items
         String argument = finding.destination()
-                .map(destination -> new AlertRoute(
+                .map(destination -> new DiversionRoute(
                                 finding.territory(), finding.extent().places().getFirst())
                         .appendTo(subject))
                 .orElse(subject);

@@ -8,7 +8,7 @@ import com.jitrace.app.geo.Regions;
 import com.jitrace.app.governance.territory.TerritoryQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemHistoryQueries;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -26,9 +26,9 @@ import org.hibernate.Session;
  * @param now milliseconds since 1970
  */
 public record CaseFactQueries(
-        AlertRangeQueries alertRangeQueries,
+        AlertItemRangeQueries alertRangeQueries,
 
-        ItemLineQueries itemLineQueries,
+        CaseItemLineQueries itemLineQueries,
         CityCheckQueries cityCheckQueries,
         TerritoryQueries territoryQueries,
         ItemHistoryQueries itemHistoryQueries,
@@ -61,11 +61,11 @@ public record CaseFactQueries(
     }
 
     public CaseItems items() {
-        List<ItemLineQueries.Stretch> stretches = Sql.of(
+        List<CaseItemLineQueries.Stretch> stretches = Sql.of(
                         "SELECT * FROM (?) s ORDER BY ref, first_index LIMIT ?", stretches(), STRETCHES_MAX + 1)
                 .list(
                         session,
-                        row -> new ItemLineQueries.Stretch(
+                        row -> new CaseItemLineQueries.Stretch(
                                 row.getString("ref"),
                                 row.getInt("first_index"),
                                 row.getInt("last_index"),
@@ -79,17 +79,17 @@ public record CaseFactQueries(
     }
 
     /** All checks of the alert's items, newest first. */
-    public List<DayChecks> checks() {
+    public List<DailyCheckCount> checks() {
         return checks(cityCheckQueries, session, stretches());
     }
 
-    private static List<DayChecks> checks(CityCheckQueries cityCheckQueries, Session session, Sql items) {
-        return DayChecks.withCities(checksByRegion(session, items), cityCheckQueries.byDay(items, CHECK_ROWS_MAX))
+    private static List<DailyCheckCount> checks(CityCheckQueries cityCheckQueries, Session session, Sql items) {
+        return DailyCheckCount.withCities(checksByRegion(session, items), cityCheckQueries.byDay(items, CHECK_ROWS_MAX))
                 .limit(CHECK_ROWS_MAX)
                 .toList();
     }
 
-    private static List<DayChecks> checksByRegion(Session session, Sql items) {
+    private static List<DailyCheckCount> checksByRegion(Session session, Sql items) {
         Sql rows = Sql.of(
                 "(SELECT DISTINCT d.* FROM (?) s JOIN item_check_day d ON d.ref = s.ref AND d.item_index BETWEEN s.first_index AND s.last_index) c",
                 items);
@@ -100,7 +100,7 @@ public record CaseFactQueries(
                         CHECK_ROWS_MAX)
                 .list(
                         session,
-                        row -> new DayChecks(
+                        row -> new DailyCheckCount(
                                 LocalDate.ofEpochDay(row.getLong("epoch_day")),
                                 new CheckPlace(row.getString("place"), row.getBoolean("guessed")),
                                 row.getInt("total")));
@@ -117,7 +117,7 @@ public record CaseFactQueries(
     }
 
     /** The first of the alert's items that somebody has checked or reported, so that their codes are no secret any more. */
-    public List<ItemNumbers> seenItems(int itemsMax) {
+    public List<ItemNumberRange> seenItems(int itemsMax) {
         return Sql.of(
                         "SELECT c.ref, c.item_index FROM (?) s JOIN item_check_sum c ON c.ref = s.ref AND c.item_index BETWEEN s.first_index AND s.last_index WHERE c.checks > 0"
                                 + " UNION SELECT o.ref, o.item_index FROM (?) s JOIN problem_report o ON o.ref = s.ref AND o.item_index BETWEEN s.first_index AND s.last_index"
@@ -127,7 +127,7 @@ public record CaseFactQueries(
                         itemsMax)
                 .list(
                         session,
-                        row -> new ItemNumbers(
+                        row -> new ItemNumberRange(
                                 row.getString("ref"), row.getInt("item_index"), row.getInt("item_index")));
     }
 
@@ -171,8 +171,8 @@ public record CaseFactQueries(
     /** Holds what each {@link CaseFactQueries} needs, so that its callers do not. */
     @Dependent
     public static class Factory {
-        private final AlertRangeQueries alertRangeQueries;
-        private final ItemLineQueries itemLineQueries;
+        private final AlertItemRangeQueries alertItemRangeQueries;
+        private final CaseItemLineQueries caseItemLineQueries;
         private final CityCheckQueries cityCheckQueries;
         private final TerritoryQueries territoryQueries;
         private final Session session;
@@ -180,14 +180,14 @@ public record CaseFactQueries(
 
         @Inject
         Factory(
-                AlertRangeQueries alertRangeQueries,
-                ItemLineQueries itemLineQueries,
+                AlertItemRangeQueries alertItemRangeQueries,
+                CaseItemLineQueries caseItemLineQueries,
                 CityCheckQueries cityCheckQueries,
                 TerritoryQueries territoryQueries,
                 Session session,
                 ItemHistoryQueries itemHistoryQueries) {
-            this.alertRangeQueries = alertRangeQueries;
-            this.itemLineQueries = itemLineQueries;
+            this.alertItemRangeQueries = alertItemRangeQueries;
+            this.caseItemLineQueries = caseItemLineQueries;
             this.cityCheckQueries = cityCheckQueries;
             this.territoryQueries = territoryQueries;
             this.session = session;
@@ -196,8 +196,8 @@ public record CaseFactQueries(
 
         public CaseFactQueries create(Alert alert, long now) {
             return new CaseFactQueries(
-                    alertRangeQueries,
-                    itemLineQueries,
+                    alertItemRangeQueries,
+                    caseItemLineQueries,
                     cityCheckQueries,
                     territoryQueries,
                     itemHistoryQueries,
@@ -207,7 +207,7 @@ public record CaseFactQueries(
         }
 
         /** The same for any item. */
-        public List<DayChecks> checksOf(String ref, int index) {
+        public List<DailyCheckCount> checksOf(String ref, int index) {
             return checks(
                     cityCheckQueries,
                     session,

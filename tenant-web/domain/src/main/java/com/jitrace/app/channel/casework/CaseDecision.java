@@ -2,7 +2,7 @@ package com.jitrace.app.channel.casework;
 
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertKind;
-import com.jitrace.app.consumer.scananalysis.CodeMark;
+import com.jitrace.app.consumer.scananalysis.CodeCopyMark;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,11 +23,11 @@ public enum CaseDecision {
     }
 
     /** The mark that this decision on an alert gives to its code. */
-    public Optional<CodeMark> mark(Alert alert) {
+    public Optional<CodeCopyMark> mark(Alert alert) {
         return switch (this) {
-            case COPIED -> Optional.of(CodeMark.COPIED);
-            case SHOWN_IN_PUBLIC -> Optional.of(CodeMark.SHOWN_IN_PUBLIC);
-            case EXPLAINED -> isAboutCode(alert) ? Optional.of(CodeMark.EXPLAINED) : Optional.empty();
+            case COPIED -> Optional.of(CodeCopyMark.COPIED);
+            case SHOWN_IN_PUBLIC -> Optional.of(CodeCopyMark.SHOWN_IN_PUBLIC);
+            case EXPLAINED -> isAboutCode(alert) ? Optional.of(CodeCopyMark.EXPLAINED) : Optional.empty();
             case CONFIRMED, NOT_FOLLOWED_UP -> Optional.empty();
         };
     }

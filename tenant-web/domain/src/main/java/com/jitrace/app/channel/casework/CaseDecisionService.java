@@ -5,14 +5,14 @@ import com.jitrace.app.channel.alert.AlertFilter;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
-import com.jitrace.app.consumer.scananalysis.CodeMark;
+import com.jitrace.app.consumer.scananalysis.CodeCopyMark;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -62,13 +62,14 @@ public class CaseDecisionService {
                 return CaseStepResult.ALREADY_DECIDED;
             } else if (!CaseDecision.of(alert.get()).contains(decision)) {
                 return CaseStepResult.WRONG_DECISION;
-            } else if (!CaseEntry.areWords(words)) {
+            } else if (!CaseTimelineEntry.areWords(words)) {
                 return CaseStepResult.WORDS;
             }
             close(id, decision, words);
             AlertFinding.Goods goods = alert.get().finding().goods();
             decision.mark(alert.get())
-                    .ifPresent(mark -> mark(new ItemNumbers(goods.ref(), goods.index(), goods.index()), mark, words));
+                    .ifPresent(
+                            mark -> mark(new ItemNumberRange(goods.ref(), goods.index(), goods.index()), mark, words));
             return CaseStepResult.DONE;
         });
     }
@@ -95,13 +96,13 @@ public class CaseDecisionService {
      *
      * @param named as for {@link CodeCheckViewService#find}
      */
-    public CaseStepResult mark(String named, CodeMark mark, String words) {
+    public CaseStepResult mark(String named, CodeCopyMark mark, String words) {
         Optional<CodeCheckViewService.CodeChecks> code = codeCheckViewService.find(named);
         if (code.isEmpty()) {
             return CaseStepResult.NOT_FOUND;
-        } else if (!CaseEntry.areWords(words)) {
+        } else if (!CaseTimelineEntry.areWords(words)) {
             return CaseStepResult.WORDS;
-        } else if (mark == CodeMark.NONE && code.get().history().mark() == CodeMark.NONE) {
+        } else if (mark == CodeCopyMark.NONE && code.get().history().mark() == CodeCopyMark.NONE) {
             // lifting a mark also resets the score, which must not happen unasked
             return CaseStepResult.DONE;
         }
@@ -111,8 +112,8 @@ public class CaseDecisionService {
         });
     }
 
-    private void mark(ItemNumbers item, CodeMark mark, String words) {
-        if (mark != CodeMark.NONE) {
+    private void mark(ItemNumberRange item, CodeCopyMark mark, String words) {
+        if (mark != CodeCopyMark.NONE) {
             alertRepository
                     .lockOpenOfItem(item.ref(), item.first())
                     .forEach(id -> close(id, CaseDecision.valueOf(mark.name()), words));
@@ -131,7 +132,9 @@ public class CaseDecisionService {
             alertRepository.namePartner(id);
         }
         caseLogRepository.add(
-                id, new CaseEntry(CaseStep.DECIDED, unitOfWork.user().displayName(), decision.name(), words, now));
+                id,
+                new CaseTimelineEntry(
+                        CaseStepKind.DECIDED, unitOfWork.user().displayName(), decision.name(), words, now));
         eventPublisher.publish(new CaseDecided(id, decision.name()));
         log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.CASE_DECIDED, id + " " + decision);
     }

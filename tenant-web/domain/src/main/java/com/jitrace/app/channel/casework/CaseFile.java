@@ -16,7 +16,7 @@ import java.util.List;
 public record CaseFile(
         Alert alert,
         String assignee,
-        List<CaseEntry> entries,
+        List<CaseTimelineEntry> entries,
         CheckHistory history,
         List<CaseFactQueries.WayStep> way) {
     public CaseFile {
@@ -24,15 +24,16 @@ public record CaseFile(
         way = List.copyOf(way);
     }
 
-    public List<CaseEntry> entries(CaseStep step) {
+    public List<CaseTimelineEntry> entries(CaseStepKind step) {
         return entries.stream().filter(entry -> entry.step() == step).toList();
     }
 
-    public List<CaseEntry> photos() {
-        return entries(CaseStep.PHOTO);
+    public List<CaseTimelineEntry> photos() {
+        return entries(CaseStepKind.PHOTO);
     }
 
     public boolean isWaitingForAnswer() {
-        return entries(CaseStep.ASKED).size() > entries(CaseStep.ANSWERED).size();
+        return entries(CaseStepKind.ASKED).size()
+                > entries(CaseStepKind.ANSWERED).size();
     }
 }

@@ -25,7 +25,7 @@ public class CaseLogRepository {
     }
 
     /** Returns the entry's number. */
-    public long add(long alert, CaseEntry entry) {
+    public long add(long alert, CaseTimelineEntry entry) {
         Sql.of(
                         "INSERT INTO case_entry (alert_id, kind, who, subject, words, written_at) VALUES (?)",
                         List.of(alert, entry.step().name(), entry.who(), entry.subject(), entry.words(), entry.at()))
@@ -34,14 +34,14 @@ public class CaseLogRepository {
     }
 
     /** Oldest first. */
-    List<CaseEntry> entriesOf(long alert) {
+    List<CaseTimelineEntry> entriesOf(long alert) {
         return Sql.of(
                         "SELECT kind, who, subject, words, written_at FROM case_entry WHERE alert_id = ? ORDER BY id",
                         alert)
                 .list(
                         session,
-                        row -> new CaseEntry(
-                                CaseStep.valueOf(row.getString("kind")),
+                        row -> new CaseTimelineEntry(
+                                CaseStepKind.valueOf(row.getString("kind")),
                                 row.getString("who"),
                                 row.getString("subject"),
                                 row.getString("words"),

@@ -25,7 +25,7 @@ public enum CaseStepResult {
     public String in(Texts text) {
         return text.say(
                 "case.outcome." + name(),
-                CaseEntry.WORDS_CHARACTERS_MAX,
+                CaseTimelineEntry.WORDS_CHARACTERS_MAX,
                 CaseworkService.PHOTOS_MAX,
                 CaseLogRepository.ENTRIES_MAX);
     }

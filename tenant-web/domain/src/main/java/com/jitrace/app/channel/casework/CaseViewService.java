@@ -10,7 +10,7 @@ import com.jitrace.app.goods.media.CleanPhoto;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -59,7 +59,7 @@ public class CaseViewService {
                     ? ""
                     : accountService
                             .byId(alert.assignee())
-                            .map(SignedIn::displayName)
+                            .map(SignedInUser::displayName)
                             .orElse("");
             AlertFinding.Goods goods = alert.finding().goods();
             return unitOfWork.inTransaction(() -> new CaseFile(

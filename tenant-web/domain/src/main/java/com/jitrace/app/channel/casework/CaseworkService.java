@@ -6,7 +6,7 @@ import com.jitrace.app.goods.media.CleanPhoto;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -49,18 +49,18 @@ public class CaseworkService {
     }
 
     /** Those to whom a case can be given, by name. */
-    public List<SignedIn> colleagues() {
+    public List<SignedInUser> colleagues() {
         return accountService
                 .having(unitOfWork.user().organisation(), Set.of(Role.BRAND_ADMIN, Role.BRAND_USER))
                 .stream()
                 .flatMap(account -> accountService.byId(account).stream())
-                .sorted(Comparator.comparing(SignedIn::displayName))
+                .sorted(Comparator.comparing(SignedInUser::displayName))
                 .toList();
     }
 
     /** @param account a colleague, who is notified; or "" for nobody */
     public CaseStepResult assign(long id, String account) {
-        Optional<SignedIn> colleague = colleagues().stream()
+        Optional<SignedInUser> colleague = colleagues().stream()
                 .filter(one -> one.accountId().equals(account))
                 .findFirst();
         if (colleague.isEmpty() && !account.isEmpty()) {
@@ -76,8 +76,8 @@ public class CaseworkService {
                 }
                 long entry = add(
                         id,
-                        colleague.isPresent() ? CaseStep.ASSIGNED : CaseStep.UNASSIGNED,
-                        colleague.map(SignedIn::displayName).orElse(""),
+                        colleague.isPresent() ? CaseStepKind.ASSIGNED : CaseStepKind.UNASSIGNED,
+                        colleague.map(SignedInUser::displayName).orElse(""),
                         "");
                 if (colleague.isPresent() && !account.equals(unitOfWork.user().accountId())) {
                     eventPublisher.publish(new CaseAssigned(id, account, entry));
@@ -89,11 +89,11 @@ public class CaseworkService {
 
     /** Adds a note, which no partner sees. */
     public CaseStepResult note(long id, String words) {
-        if (!CaseEntry.areWords(words)) {
+        if (!CaseTimelineEntry.areWords(words)) {
             return CaseStepResult.WORDS;
         }
         return unitOfWork.inTransaction(() -> caseLogRepository.step(id, alert -> {
-            add(id, CaseStep.NOTE, "", words);
+            add(id, CaseStepKind.NOTE, "", words);
             return CaseStepResult.DONE;
         }));
     }
@@ -115,7 +115,7 @@ public class CaseworkService {
                 return CaseStepResult.TOO_MANY_PHOTOS;
             }
             caseRepository.insertPhoto(id, hash, jpeg, unitOfWork.now());
-            add(id, CaseStep.PHOTO, hash, caption);
+            add(id, CaseStepKind.PHOTO, hash, caption);
             return CaseStepResult.DONE;
         }));
     }
@@ -131,14 +131,14 @@ public class CaseworkService {
             String reportId = found.getFirst().id();
             if (!caseRepository.hasReport(id, reportId)) {
                 caseRepository.attachReport(id, reportId);
-                add(id, CaseStep.REPORT, found.getFirst().reference(), "");
+                add(id, CaseStepKind.REPORT, found.getFirst().reference(), "");
             }
             return CaseStepResult.DONE;
         }));
     }
 
-    private long add(long id, CaseStep step, String subject, String words) {
+    private long add(long id, CaseStepKind step, String subject, String words) {
         return caseLogRepository.add(
-                id, new CaseEntry(step, unitOfWork.user().displayName(), subject, words, unitOfWork.now()));
+                id, new CaseTimelineEntry(step, unitOfWork.user().displayName(), subject, words, unitOfWork.now()));
     }
 }

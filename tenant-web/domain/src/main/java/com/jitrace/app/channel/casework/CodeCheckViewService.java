@@ -3,17 +3,17 @@ package com.jitrace.app.channel.casework;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.casefacts.CaseFactQueries;
-import com.jitrace.app.channel.casefacts.DayChecks;
+import com.jitrace.app.channel.casefacts.DailyCheckCount;
 import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -24,7 +24,8 @@ import java.util.Optional;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
 public class CodeCheckViewService {
     /** The lists are newest first. */
-    public record CodeChecks(ItemNumbers item, CheckHistory history, List<DayChecks> days, List<Alert> alerts) {}
+    public record CodeChecks(
+            ItemNumberRange item, CheckHistory history, List<DailyCheckCount> days, List<Alert> alerts) {}
 
     private final UnitOfWork unitOfWork;
     private final CodeLookup codeLookup;
@@ -67,12 +68,12 @@ public class CodeCheckViewService {
                         alertRepository.ofItem(item.ref(), item.first()))));
     }
 
-    private Optional<ItemNumbers> item(String named) {
-        return LabelText.code(named)
+    private Optional<ItemNumberRange> item(String named) {
+        return ScannedLabelText.code(named)
                 .flatMap(code -> codeLookup.locate(unitOfWork.user().organisation(), code))
-                .map(issued -> new ItemNumbers(issued.ref(), issued.index(), issued.index()))
-                .or(() -> ItemNumbers.read(named)
-                        .filter(ItemNumbers::isOne)
+                .map(issued -> new ItemNumberRange(issued.ref(), issued.index(), issued.index()))
+                .or(() -> ItemNumberRange.read(named)
+                        .filter(ItemNumberRange::isOne)
                         .filter(item -> codeBatchRepository.hasItem(item.ref(), item.first())));
     }
 }

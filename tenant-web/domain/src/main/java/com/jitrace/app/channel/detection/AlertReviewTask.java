@@ -17,14 +17,15 @@ class AlertReviewTask implements ScheduledTask {
 
     private final ShipmentAlertListener shipmentAlertListener;
     private final Clock clock;
-    private final DetectionQueries detectionQueries;
+    private final AlertDetectionQueries alertDetectionQueries;
     private final Map<OrganisationId, Long> reviewedAt = new ConcurrentHashMap<>();
 
     @Inject
-    AlertReviewTask(ShipmentAlertListener shipmentAlertListener, Clock clock, DetectionQueries detectionQueries) {
+    AlertReviewTask(
+            ShipmentAlertListener shipmentAlertListener, Clock clock, AlertDetectionQueries alertDetectionQueries) {
         this.shipmentAlertListener = shipmentAlertListener;
         this.clock = clock;
-        this.detectionQueries = detectionQueries;
+        this.alertDetectionQueries = alertDetectionQueries;
     }
 
     /** Only a brand's rows name a product. */
@@ -32,7 +33,7 @@ class AlertReviewTask implements ScheduledTask {
     public Schedule schedule(OrganisationId organisation) {
 
         return look -> Math.max(
-                detectionQueries.nextReviewAt(),
+                alertDetectionQueries.nextReviewAt(),
                 reviewedAt.getOrDefault(organisation, 0L)
                         + (look.inUse() ? EACH_WHILE_IN_USE : EACH_WHILE_IDLE).toMillis());
     }

@@ -4,9 +4,9 @@ import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.consumer.scananalysis.AlertThresholds;
-import com.jitrace.app.consumer.scananalysis.DestinationQueries;
-import com.jitrace.app.consumer.scananalysis.DestinationQueries.Route;
-import com.jitrace.app.consumer.scananalysis.DestinationShare;
+import com.jitrace.app.consumer.scananalysis.DestinationCheckShare;
+import com.jitrace.app.consumer.scananalysis.DiversionDestinationQueries;
+import com.jitrace.app.consumer.scananalysis.DiversionDestinationQueries.Route;
 import com.jitrace.app.consumer.scananalysis.SightingRepository;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Judges whether a partner diverts goods to one city or region of its own country. docs/protect/alerts.md explains the rule. */
-record DestinationDetector(DestinationQueries queries, AlertThresholds thresholds) {
+record DestinationDetector(DiversionDestinationQueries queries, AlertThresholds thresholds) {
 
     /**
      * Goods whose share in the destination stands out.
@@ -25,18 +25,18 @@ record DestinationDetector(DestinationQueries queries, AlertThresholds threshold
      * @param usual the share that an honest partner would have, from 0 to 1
      * @param reason the id of the reason that states the share
      */
-    private record Evidence(SightingRepository there, DestinationShare share, double usual, String reason) {
+    private record Evidence(SightingRepository there, DestinationCheckShare share, double usual, String reason) {
 
         /** The share if only so many of the items count. */
-        DestinationShare countingOnly(int items) {
-            return new DestinationShare(items, share.checked() - share.items() + items);
+        DestinationCheckShare countingOnly(int items) {
+            return new DestinationCheckShare(items, share.checked() - share.items() + items);
         }
     }
 
     /** The partner's lots are added up, because few items of each are checked. A single lot counts too, because the others could hide it. */
     Optional<AlertFinding> judge(Route route) {
         SightingRepository all = queries.ofPartner(route.holder());
-        Stream<Optional<Evidence>> ofLots = queries.lots(route, DestinationShare.itemsMin(thresholds)).stream()
+        Stream<Optional<Evidence>> ofLots = queries.lots(route, DestinationCheckShare.itemsMin(thresholds)).stream()
                 .map(lot -> evidence(queries.ofLot(lot), route, "destination-share-of-lot"));
         return Stream.concat(Stream.of(evidence(all, route, "destination-share")), ofLots)
                 .flatMap(Optional::stream)
@@ -47,15 +47,15 @@ record DestinationDetector(DestinationQueries queries, AlertThresholds threshold
     private Optional<Evidence> evidence(SightingRepository goods, Route route, String reason) {
         SightingRepository there = queries.onRoute(goods, route);
         return Optional.of(there.items())
-                .filter(items -> items >= DestinationShare.itemsMin(thresholds))
-                .map(items -> new DestinationShare(items, goods.items()))
+                .filter(items -> items >= DestinationCheckShare.itemsMin(thresholds))
+                .map(items -> new DestinationCheckShare(items, goods.items()))
                 .filter(share -> share.isNoticeable(thresholds))
                 .map(share -> new Evidence(there, share, usual(there.origin().orElse(""), route), reason))
                 .filter(evidence -> evidence.share().standsOutFrom(evidence.usual()));
     }
 
     private double usual(String region, Route route) {
-        DestinationShare others = queries.ofOthers(region, route);
+        DestinationCheckShare others = queries.ofOthers(region, route);
         return AdministrativeDivisions.capital(region).equals(Optional.of(route.destination()))
                 ? others.asUsualInCapital()
                 : others.asUsual();
@@ -73,7 +73,7 @@ record DestinationDetector(DestinationQueries queries, AlertThresholds threshold
                 sum.lots() == 1 ? goods(shown.lots().getFirst()) : new AlertFinding.Goods(sum.productId(), "", "", -1),
                 SightingFindingFactory.extent(shown),
                 reasons(evidence, shown, sum));
-        DestinationShare byVoices = evidence.countingOnly(evidence.there().voices());
+        DestinationCheckShare byVoices = evidence.countingOnly(evidence.there().voices());
         return byVoices.isNoticeable(thresholds) && byVoices.standsOutFrom(evidence.usual())
                 ? finding
                 : finding.uncorroborated();
@@ -82,7 +82,7 @@ record DestinationDetector(DestinationQueries queries, AlertThresholds threshold
     /** More than a weak alert needs the whole share, by voices and without the positions next to the territory. */
     private AlertStrength strength(Evidence evidence) {
         SightingRepository sure = queries.withoutNeighbours(evidence.there());
-        DestinationShare share = evidence.countingOnly(sure.voices());
+        DestinationCheckShare share = evidence.countingOnly(sure.voices());
         return share.reaches(thresholds) && share.standsOutFrom(evidence.usual())
                 ? SightingFindingFactory.byVoices(sure)
                 : AlertStrength.WEAK;

@@ -7,8 +7,8 @@ import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.consumer.scananalysis.AlertThresholds;
 import com.jitrace.app.consumer.scananalysis.CheckConcern;
-import com.jitrace.app.consumer.scananalysis.CountryShare;
-import com.jitrace.app.consumer.scananalysis.DestinationQueries;
+import com.jitrace.app.consumer.scananalysis.CountryCheckShare;
+import com.jitrace.app.consumer.scananalysis.DiversionDestinationQueries;
 import com.jitrace.app.consumer.scananalysis.GoodsSighted;
 import com.jitrace.app.consumer.scananalysis.LotSightings;
 import com.jitrace.app.consumer.scananalysis.SightingRepository;
@@ -31,8 +31,8 @@ import java.util.stream.Stream;
  */
 record DiversionDetector(
         AlertRepository alertRepository,
-        DetectionQueries detectionQueries,
-        DestinationQueries.Factory destinationQueriesFactory,
+        AlertDetectionQueries detectionQueries,
+        DiversionDestinationQueries.Factory destinationQueriesFactory,
         TerritoryQueries territoryQueries,
         AlertThresholds thresholds,
         long now) {
@@ -48,11 +48,11 @@ record DiversionDetector(
         return destinations().routeOf(sighted).flatMap(this::ofRoute);
     }
 
-    Optional<AlertFinding> ofRoute(DestinationQueries.Route route) {
+    Optional<AlertFinding> ofRoute(DiversionDestinationQueries.Route route) {
         return new DestinationDetector(destinations(), thresholds).judge(route).map(this::withTerritory);
     }
 
-    DestinationQueries destinations() {
+    DiversionDestinationQueries destinations() {
         Duration time = Duration.ofMillis(now);
         return destinationQueriesFactory.create(
                 time.minus(AlertFinding.PARTNER_PERIOD).toDays(), time.toDays());
@@ -75,7 +75,7 @@ record DiversionDetector(
     /** What holds now about the subject of an earlier finding. */
     Optional<AlertFinding> again(AlertFinding earlier) {
         if (earlier.destination().isPresent()) {
-            return ofRoute(new DestinationQueries.Route(
+            return ofRoute(new DiversionDestinationQueries.Route(
                     earlier.partner(), earlier.destination().get()));
         }
         return earlier.isOfPartner() ? ofPartner(earlier.partner()) : ofLot(lotOf(earlier));
@@ -132,9 +132,9 @@ record DiversionDetector(
                 signs -> ofPartner(AlertKind.SALES_ABROAD, party, signs));
     }
 
-    private static Optional<Signs> bySales(SightingRepository sold, CountryShare abroad) {
+    private static Optional<Signs> bySales(SightingRepository sold, CountryCheckShare abroad) {
         return Optional.of(abroad)
-                .filter(CountryShare::isMost)
+                .filter(CountryCheckShare::isMost)
                 .map(share -> new Signs(
                         sold.abroad(), false, List.of(new AlertFinding.Reason("sales-abroad", share.percent()))));
     }
@@ -205,7 +205,7 @@ record DiversionDetector(
     }
 
     private Optional<Signs> byCountry(
-            SightingRepository.PartnerLot lot, SightingRepository all, Function<String, CountryShare> shareIn) {
+            SightingRepository.PartnerLot lot, SightingRepository all, Function<String, CountryCheckShare> shareIn) {
         SightingRepository outside = all.with(CheckConcern.OUTSIDE);
         return outside.topCountry(thresholds.divertedItems())
                 .map(shareIn)
@@ -249,25 +249,30 @@ record DiversionDetector(
     @Dependent
     static class Factory {
         private final AlertRepository alertRepository;
-        private final DetectionQueries detectionQueries;
-        private final DestinationQueries.Factory destinationQueriesFactory;
+        private final AlertDetectionQueries alertDetectionQueries;
+        private final DiversionDestinationQueries.Factory destinationQueriesFactory;
         private final TerritoryQueries territoryQueries;
 
         @Inject
         Factory(
                 AlertRepository alertRepository,
-                DetectionQueries detectionQueries,
-                DestinationQueries.Factory destinationQueriesFactory,
+                AlertDetectionQueries alertDetectionQueries,
+                DiversionDestinationQueries.Factory destinationQueriesFactory,
                 TerritoryQueries territoryQueries) {
             this.alertRepository = alertRepository;
-            this.detectionQueries = detectionQueries;
+            this.alertDetectionQueries = alertDetectionQueries;
             this.destinationQueriesFactory = destinationQueriesFactory;
             this.territoryQueries = territoryQueries;
         }
 
         DiversionDetector create(AlertThresholds thresholds, long now) {
             return new DiversionDetector(
-                    alertRepository, detectionQueries, destinationQueriesFactory, territoryQueries, thresholds, now);
+                    alertRepository,
+                    alertDetectionQueries,
+                    destinationQueriesFactory,
+                    territoryQueries,
+                    thresholds,
+                    now);
         }
     }
 }

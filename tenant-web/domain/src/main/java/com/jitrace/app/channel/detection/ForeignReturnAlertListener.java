@@ -5,7 +5,7 @@ import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRecorder;
 import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.geo.AreaHierarchy;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -27,7 +27,7 @@ class ForeignReturnAlertListener implements DomainEventListener {
     private final ReadModelQueries readModelQueries;
     private final AlertRecorder alertRecorder;
     private final BrandGoodsQueries brandGoodsQueries;
-    private final DetectionQueries detectionQueries;
+    private final AlertDetectionQueries alertDetectionQueries;
     private final ForeignReturnQueries foreignReturnQueries;
 
     @Inject
@@ -36,13 +36,13 @@ class ForeignReturnAlertListener implements DomainEventListener {
             ReadModelQueries readModelQueries,
             AlertRecorder alertRecorder,
             BrandGoodsQueries brandGoodsQueries,
-            DetectionQueries detectionQueries,
+            AlertDetectionQueries alertDetectionQueries,
             ForeignReturnQueries foreignReturnQueries) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.alertRecorder = alertRecorder;
         this.brandGoodsQueries = brandGoodsQueries;
-        this.detectionQueries = detectionQueries;
+        this.alertDetectionQueries = alertDetectionQueries;
         this.foreignReturnQueries = foreignReturnQueries;
     }
 
@@ -76,16 +76,17 @@ class ForeignReturnAlertListener implements DomainEventListener {
     }
 
     private AlertFinding finding(String party, String product, String ref) {
-        List<DetectionQueries.ReturnedItems> all = detectionQueries.foreignReturns(party, ref);
-        int items = Pieces.of(
-                        all.stream().map(DetectionQueries.ReturnedItems::items).toList())
+        List<AlertDetectionQueries.ReturnedItems> all = alertDetectionQueries.foreignReturns(party, ref);
+        int items = ItemSet.of(all.stream()
+                        .map(AlertDetectionQueries.ReturnedItems::items)
+                        .toList())
                 .count();
         int returns = (int) all.stream()
-                .map(DetectionQueries.ReturnedItems::leaf)
+                .map(AlertDetectionQueries.ReturnedItems::leaf)
                 .distinct()
                 .count();
         List<String> places = all.stream()
-                .map(DetectionQueries.ReturnedItems::place)
+                .map(AlertDetectionQueries.ReturnedItems::place)
                 .filter(AreaHierarchy::known)
                 .distinct()
                 .toList();

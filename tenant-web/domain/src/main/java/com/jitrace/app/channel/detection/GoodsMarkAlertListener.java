@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 class GoodsMarkAlertListener implements DomainEventListener {
     private final Databases databases;
     private final AlertRecorder alertRecorder;
-    private final DetectionQueries detectionQueries;
+    private final AlertDetectionQueries alertDetectionQueries;
     private final DiversionDetector.Factory diversionsFactory;
     private final LostGoodsDetector lostGoodsDetector;
     private final AlertThresholdRepository alertThresholdRepository;
@@ -35,14 +35,14 @@ class GoodsMarkAlertListener implements DomainEventListener {
     GoodsMarkAlertListener(
             Databases databases,
             AlertRecorder alertRecorder,
-            DetectionQueries detectionQueries,
+            AlertDetectionQueries alertDetectionQueries,
             DiversionDetector.Factory diversionsFactory,
             LostGoodsDetector lostGoodsDetector,
             AlertThresholdRepository alertThresholdRepository,
             SightingRepository.Factory sightingRepositoryFactory) {
         this.databases = databases;
         this.alertRecorder = alertRecorder;
-        this.detectionQueries = detectionQueries;
+        this.alertDetectionQueries = alertDetectionQueries;
         this.diversionsFactory = diversionsFactory;
         this.lostGoodsDetector = lostGoodsDetector;
         this.alertThresholdRepository = alertThresholdRepository;
@@ -68,7 +68,8 @@ class GoodsMarkAlertListener implements DomainEventListener {
                         event.as(TerritoryBackdated.class));
                 return Result.DONE;
             }
-            SightingRepository lost = detectionQueries.sightingsOfLostGoods().with(CheckConcern.OUTSIDE);
+            SightingRepository lost =
+                    alertDetectionQueries.sightingsOfLostGoods().with(CheckConcern.OUTSIDE);
             SightingRepository testers = sightingRepositoryFactory.ofTesters().with(CheckConcern.OUTSIDE);
             List<SightingRepository.PartnerLot> lots =
                     Stream.concat(lost.lots().stream(), testers.lots().stream()).toList();
@@ -78,7 +79,7 @@ class GoodsMarkAlertListener implements DomainEventListener {
 
             alertRecorder.replace(AlertKind.LOST_GOODS_CHECKED, lostGoodsDetector.checked());
             alertRecorder.replace(AlertKind.LOST_GOODS_RECORDED, lostGoodsDetector.recorded());
-            detectionQueries
+            alertDetectionQueries
                     .openAlertsOfTesters()
                     .forEach(alert -> alertRecorder.end(
                             alert.finding().kind(), alert.finding().subject()));
@@ -87,7 +88,7 @@ class GoodsMarkAlertListener implements DomainEventListener {
     }
 
     private void excuse(DiversionDetector diversions, TerritoryBackdated territory) {
-        SightingRepository outside = detectionQueries
+        SightingRepository outside = alertDetectionQueries
                 .sightingsSince(territory.party(), territory.from())
                 .with(CheckConcern.OUTSIDE);
         SightingRepository fitting = outside.inAreas(outside.places(Integer.MAX_VALUE).stream()
@@ -106,7 +107,7 @@ class GoodsMarkAlertListener implements DomainEventListener {
                 .toList();
         Set<String> holders =
                 lots.stream().map(SightingRepository.PartnerLot::holder).collect(Collectors.toSet());
-        List<Alert> concerned = detectionQueries.openDiversions().stream()
+        List<Alert> concerned = alertDetectionQueries.openDiversions().stream()
                 .filter(alert -> alert.finding().destination().isPresent()
                         ? holders.contains(alert.finding().partner())
                         : subjects.contains(alert.finding().subject()))

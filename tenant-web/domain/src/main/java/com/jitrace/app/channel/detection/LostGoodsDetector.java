@@ -6,11 +6,11 @@ import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.consumer.scananalysis.CheckConcern;
 import com.jitrace.app.consumer.scananalysis.SightingRepository;
 import com.jitrace.app.geo.AreaHierarchy;
-import com.jitrace.app.goods.mark.GoodsMark;
+import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.mark.MarkedGoods;
-import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -21,16 +21,16 @@ import java.util.List;
 class LostGoodsDetector {
 
     private final BrandGoodsQueries brandGoodsQueries;
-    private final DetectionQueries detectionQueries;
+    private final AlertDetectionQueries alertDetectionQueries;
     private final GoodsMarkRepository goodsMarkRepository;
 
     @Inject
     LostGoodsDetector(
             BrandGoodsQueries brandGoodsQueries,
-            DetectionQueries detectionQueries,
+            AlertDetectionQueries alertDetectionQueries,
             GoodsMarkRepository goodsMarkRepository) {
         this.brandGoodsQueries = brandGoodsQueries;
-        this.detectionQueries = detectionQueries;
+        this.alertDetectionQueries = alertDetectionQueries;
         this.goodsMarkRepository = goodsMarkRepository;
     }
 
@@ -39,7 +39,7 @@ class LostGoodsDetector {
         List<AlertFinding> findings = new ArrayList<>();
         for (MarkedGoods loss : goodsMarkRepository.losses()) {
             SightingRepository sightings =
-                    detectionQueries.sightingsOfMarkedGoods(loss.id()).with(CheckConcern.LOST);
+                    alertDetectionQueries.sightingsOfMarkedGoods(loss.id()).with(CheckConcern.LOST);
             SightingRepository.Sum sum = sightings.sum();
             if (sum.items() > 0) {
                 findings.add(SightingFindingFactory.backedBy(
@@ -59,13 +59,14 @@ class LostGoodsDetector {
         List<AlertFinding> findings = new ArrayList<>();
 
         for (MarkedGoods loss : goodsMarkRepository.losses()) {
-            List<DetectionQueries.HandledItems> steps = detectionQueries.handledLostItems(loss.id());
+            List<AlertDetectionQueries.HandledItems> steps = alertDetectionQueries.handledLostItems(loss.id());
             if (!steps.isEmpty()) {
-                Pieces items = Pieces.of(steps.stream()
-                        .map(step -> new Pieces.Stretch(step.ref(), new Run.Span(step.firstIndex(), step.lastIndex())))
+                ItemSet items = ItemSet.of(steps.stream()
+                        .map(step -> new ItemSet.Stretch(
+                                step.ref(), new ItemStateRun.Span(step.firstIndex(), step.lastIndex())))
                         .toList());
                 List<String> places = steps.stream()
-                        .map(DetectionQueries.HandledItems::places)
+                        .map(AlertDetectionQueries.HandledItems::places)
                         .filter(AreaHierarchy::known)
                         .distinct()
                         .toList();
@@ -95,7 +96,7 @@ class LostGoodsDetector {
                 extent,
                 List.of(
                         new AlertFinding.Reason(
-                                loss.mark() == GoodsMark.STOLEN ? "marked-stolen" : "marked-lost", loss.title()),
+                                loss.mark() == GoodsMarkKind.STOLEN ? "marked-stolen" : "marked-lost", loss.title()),
                         new AlertFinding.Reason("marked-items", loss.items())));
     }
 }

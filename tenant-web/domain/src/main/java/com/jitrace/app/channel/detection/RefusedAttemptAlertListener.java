@@ -6,7 +6,7 @@ import com.jitrace.app.channel.alert.AlertRecorder;
 import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.goods.custody.AttemptRefused;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
@@ -16,8 +16,8 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -77,7 +77,7 @@ class RefusedAttemptAlertListener implements DomainEventListener {
         for (Party party : organisationDirectory.parties(organisation, PartyScope.ACTIVE_OR_FORMER)) {
             if (!party.tenant().equals(organisation)) {
                 databases.inTransaction(party.tenant(), () -> {
-                    Pieces goods = ownGoods(attempt);
+                    ItemSet goods = ownGoods(attempt);
                     goods.stretches().forEach(some -> store(party.id(), attempt, some, event.happenedAt()));
                     goods.refs()
                             .forEach(
@@ -90,22 +90,22 @@ class RefusedAttemptAlertListener implements DomainEventListener {
     }
 
     /** A brand learns only of its own goods, also when the partner works for several. */
-    private Pieces ownGoods(AttemptRefused attempt) {
-        Stream<Pieces.Stretch> loose = attempt.items().stream()
-                .map(some -> new Pieces.Stretch(some.batch(), new Run.Span(some.first(), some.last())));
-        Stream<Pieces.Stretch> packed = attempt.units().stream()
+    private ItemSet ownGoods(AttemptRefused attempt) {
+        Stream<ItemSet.Stretch> loose = attempt.items().stream()
+                .map(some -> new ItemSet.Stretch(some.batch(), new ItemStateRun.Span(some.first(), some.last())));
+        Stream<ItemSet.Stretch> packed = attempt.units().stream()
                 .flatMap(label -> unitLabelRepository.unit(label).stream())
                 .flatMap(unit -> unitRepository.contents(unit).stream())
-                .map(row -> new Pieces.Stretch(row.ref(), row.run().span()));
-        return Pieces.of(Stream.concat(loose, packed)
+                .map(row -> new ItemSet.Stretch(row.ref(), row.run().span()));
+        return ItemSet.of(Stream.concat(loose, packed)
                 .filter(some -> readModelQueries.batch(some.ref()).isPresent())
                 .toList());
     }
 
-    private void store(String party, AttemptRefused attempt, Pieces.Stretch some, long at) {
+    private void store(String party, AttemptRefused attempt, ItemSet.Stretch some, long at) {
         int first = some.span().first();
         int last = some.span().last();
-        for (Run run : Run.within(readModelQueries.runs(some.ref(), first, last), first, last)) {
+        for (ItemStateRun run : ItemStateRun.within(readModelQueries.runs(some.ref(), first, last), first, last)) {
             ItemState state = run.state();
             if (!state.custodian().equals(party) && !state.addressee().equals(party)) {
                 String holder = state.addressee().isEmpty() ? state.custodian() : state.addressee();
@@ -130,7 +130,7 @@ class RefusedAttemptAlertListener implements DomainEventListener {
                 .limit(NAMED_HOLDERS_MAX)
                 .map(name -> new AlertFinding.Reason("held-by", name))
                 .toList();
-        int items = Pieces.of(all.stream()
+        int items = ItemSet.of(all.stream()
                         .map(RefusedAttemptRepository.Attempt::items)
                         .toList())
                 .count();

@@ -1,8 +1,8 @@
 package com.jitrace.app.channel.detection;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -11,7 +11,7 @@ import org.hibernate.Session;
 /** The goods that partners tried to record although they were not theirs. */
 @Dependent
 class RefusedAttemptRepository {
-    record Attempt(Pieces.Stretch items, String place, String holder) {}
+    record Attempt(ItemSet.Stretch items, String place, String holder) {}
 
     private final Session session;
 
@@ -37,8 +37,9 @@ class RefusedAttemptRepository {
                 .list(
                         session,
                         row -> new Attempt(
-                                new Pieces.Stretch(
-                                        ref, new Run.Span(row.getInt("first_index"), row.getInt("last_index"))),
+                                new ItemSet.Stretch(
+                                        ref,
+                                        new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index"))),
                                 row.getString("place"),
                                 row.getString("holder")));
     }

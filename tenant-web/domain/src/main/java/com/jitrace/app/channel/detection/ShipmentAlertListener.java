@@ -27,7 +27,7 @@ public class ShipmentAlertListener implements DomainEventListener {
     private final Databases databases;
     private final AlertRecorder alertRecorder;
     private final Clock clock;
-    private final DetectionQueries detectionQueries;
+    private final AlertDetectionQueries alertDetectionQueries;
     private final LostGoodsDetector lostGoodsDetector;
 
     @Inject
@@ -35,12 +35,12 @@ public class ShipmentAlertListener implements DomainEventListener {
             Databases databases,
             AlertRecorder alertRecorder,
             Clock clock,
-            DetectionQueries detectionQueries,
+            AlertDetectionQueries alertDetectionQueries,
             LostGoodsDetector lostGoodsDetector) {
         this.databases = databases;
         this.alertRecorder = alertRecorder;
         this.clock = clock;
-        this.detectionQueries = detectionQueries;
+        this.alertDetectionQueries = alertDetectionQueries;
         this.lostGoodsDetector = lostGoodsDetector;
     }
 
@@ -63,7 +63,7 @@ public class ShipmentAlertListener implements DomainEventListener {
     /** Call it regularly too, because no event says that time has passed. */
     public void review(OrganisationId brand) {
         databases.inTransaction(brand, () -> {
-            alertRecorder.replace(AlertKind.NOT_ARRIVED, detectionQueries.missingDeliveries());
+            alertRecorder.replace(AlertKind.NOT_ARRIVED, alertDetectionQueries.missingDeliveries());
             alertRecorder.replace(AlertKind.LATE_SHIPMENT, late());
             alertRecorder.replace(AlertKind.LOST_GOODS_RECORDED, lostGoodsDetector.recorded());
             alertRecorder.endFaded();
@@ -74,7 +74,7 @@ public class ShipmentAlertListener implements DomainEventListener {
     /** One finding for each partner, about what fell due since a person last decided one. Goods that are reported missing have their own alert. */
     private List<AlertFinding> late() {
         long now = clock.millis();
-        return detectionQueries.lateGoods(now).stream()
+        return alertDetectionQueries.lateGoods(now).stream()
                 .map(late -> new AlertFinding(
                         AlertKind.LATE_SHIPMENT,
                         late.addressee() + " " + late.decidedAt(),

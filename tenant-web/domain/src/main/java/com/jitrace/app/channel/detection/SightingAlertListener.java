@@ -9,7 +9,7 @@ import com.jitrace.app.consumer.scananalysis.CheckConcern;
 import com.jitrace.app.consumer.scananalysis.GoodsSighted;
 import com.jitrace.app.consumer.scananalysis.SightingConfirmed;
 import com.jitrace.app.consumer.scananalysis.SightingRepository;
-import com.jitrace.app.goods.arrival.ArrivalQueries;
+import com.jitrace.app.goods.arrival.DeliveryStateQueries;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -30,24 +30,24 @@ class SightingAlertListener implements DomainEventListener {
 
     private final Databases databases;
     private final AlertRecorder alertRecorder;
-    private final DetectionQueries detectionQueries;
+    private final AlertDetectionQueries alertDetectionQueries;
     private final DiversionDetector.Factory diversionsFactory;
     private final LostGoodsDetector lostGoodsDetector;
     private final AlertThresholdRepository alertThresholdRepository;
-    private final ArrivalQueries.Factory arrivalQueriesFactory;
+    private final DeliveryStateQueries.Factory arrivalQueriesFactory;
 
     @Inject
     SightingAlertListener(
             Databases databases,
             AlertRecorder alertRecorder,
-            DetectionQueries detectionQueries,
+            AlertDetectionQueries alertDetectionQueries,
             DiversionDetector.Factory diversionsFactory,
             LostGoodsDetector lostGoodsDetector,
             AlertThresholdRepository alertThresholdRepository,
-            ArrivalQueries.Factory arrivalQueriesFactory) {
+            DeliveryStateQueries.Factory arrivalQueriesFactory) {
         this.databases = databases;
         this.alertRecorder = alertRecorder;
-        this.detectionQueries = detectionQueries;
+        this.alertDetectionQueries = alertDetectionQueries;
         this.diversionsFactory = diversionsFactory;
         this.lostGoodsDetector = lostGoodsDetector;
         this.alertThresholdRepository = alertThresholdRepository;
@@ -87,9 +87,9 @@ class SightingAlertListener implements DomainEventListener {
     private Stream<AlertFinding> findings(GoodsSighted sighted, long now) {
         CheckConcern concern = CheckConcern.valueOf(sighted.concern());
         SightingRepository.PartnerLot lot = SightingRepository.PartnerLot.of(sighted);
-        SightingRepository ofLot = detectionQueries.sightingsOf(lot).with(concern);
+        SightingRepository ofLot = alertDetectionQueries.sightingsOf(lot).with(concern);
         SightingRepository ofBatch =
-                detectionQueries.sightingsOfBatch(sighted.batch()).with(concern);
+                alertDetectionQueries.sightingsOfBatch(sighted.batch()).with(concern);
         return switch (concern) {
             case NONE -> Stream.empty();
             case OUTSIDE -> diversionsFactory.create(alertThresholdRepository.find(), now).afterCheckOf(lot).stream();

@@ -16,8 +16,8 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.PartnerReportedSteps;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.ReportedSteps;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -117,7 +117,7 @@ class SuspectedCodeAlertListener implements DomainEventListener {
         List<ItemEvent> way = readModelQueries.journey(ref, index);
         for (int at = way.size() - 1; at >= 0; at--) {
             if (way.get(at).prior().status().equals(ItemState.RELEASED)) {
-                String reported = new ReportedSteps(way).partner(at);
+                String reported = new PartnerReportedSteps(way).partner(at);
                 return reported.isEmpty() ? way.get(at).prior().custody().holder() : reported;
             }
         }

@@ -3,8 +3,8 @@ package com.jitrace.app.channel.detection;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.consumer.scananalysis.AlertThresholds;
 import com.jitrace.app.consumer.scananalysis.CheckConcern;
-import com.jitrace.app.consumer.scananalysis.DestinationQueries;
-import com.jitrace.app.consumer.scananalysis.DestinationShare;
+import com.jitrace.app.consumer.scananalysis.DestinationCheckShare;
+import com.jitrace.app.consumer.scananalysis.DiversionDestinationQueries;
 import com.jitrace.app.consumer.scananalysis.ScoreReplayQueries;
 import com.jitrace.app.consumer.scananalysis.SightingRepository;
 import com.jitrace.app.consumer.scananalysis.SuspicionLevel;
@@ -43,9 +43,9 @@ public record ThresholdDryRun(
 
     /** Reads the stored checks once, in the caller's transaction on the brand's database. */
     static ThresholdDryRun of(
-            DetectionQueries detectionQueries,
+            AlertDetectionQueries alertDetectionQueries,
             DiversionDetector.Factory diversionsFactory,
-            DestinationQueries.Factory destinationQueriesFactory,
+            DiversionDestinationQueries.Factory destinationQueriesFactory,
             ScoreReplayQueries scoreReplayQueries,
             StockQueries stockQueries,
             AlertThresholds thresholds,
@@ -59,27 +59,27 @@ public record ThresholdDryRun(
                 peaks.from(SuspicionLevel.ALERT),
                 peaks.from(SuspicionLevel.AMBER),
                 peaks.from(SuspicionLevel.RED),
-                divertedLots(detectionQueries, diversionsFactory, destinationQueriesFactory, thresholds, today),
+                divertedLots(alertDetectionQueries, diversionsFactory, destinationQueriesFactory, thresholds, today),
                 peaks.pointsReachedByAtMost(items / 100),
                 peaks.highest());
     }
 
     /** The lots that show a diversion by themselves, and those with items in a destination that stands out in one of the year's quarters. */
     private static long divertedLots(
-            DetectionQueries detectionQueries,
+            AlertDetectionQueries alertDetectionQueries,
             DiversionDetector.Factory diversionsFactory,
-            DestinationQueries.Factory destinationQueriesFactory,
+            DiversionDestinationQueries.Factory destinationQueriesFactory,
             AlertThresholds thresholds,
             long today) {
         DiversionDetector present =
                 diversionsFactory.create(thresholds, Duration.ofDays(today).toMillis());
         Set<SightingRepository.PartnerLot> lots =
-                detectionQueries.sightingsOfLastDays(today, DAYS).with(CheckConcern.OUTSIDE).lots().stream()
+                alertDetectionQueries.sightingsOfLastDays(today, DAYS).with(CheckConcern.OUTSIDE).lots().stream()
                         .filter(lot -> present.ofLot(lot).isPresent())
                         .collect(Collectors.toCollection(HashSet::new));
-        int itemsMin = DestinationShare.itemsMin(thresholds);
-        DestinationQueries year = destinationQueriesFactory.create(today - DAYS, today);
-        Set<DestinationQueries.Route> routes = new HashSet<>(year.routesOfLots(itemsMin));
+        int itemsMin = DestinationCheckShare.itemsMin(thresholds);
+        DiversionDestinationQueries year = destinationQueriesFactory.create(today - DAYS, today);
+        Set<DiversionDestinationQueries.Route> routes = new HashSet<>(year.routesOfLots(itemsMin));
         routes.removeIf(route -> present.ofRoute(route).isEmpty());
         long period = AlertFinding.PARTNER_PERIOD.toDays();
         for (long last = today; last > today - DAYS; last -= period) {

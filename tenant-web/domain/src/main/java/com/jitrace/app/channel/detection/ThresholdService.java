@@ -2,14 +2,14 @@ package com.jitrace.app.channel.detection;
 
 import com.jitrace.app.consumer.scananalysis.AlertThresholdRepository;
 import com.jitrace.app.consumer.scananalysis.AlertThresholds;
-import com.jitrace.app.consumer.scananalysis.DestinationQueries;
+import com.jitrace.app.consumer.scananalysis.DiversionDestinationQueries;
 import com.jitrace.app.consumer.scananalysis.ScoreReplayQueries;
 import com.jitrace.app.limit.WorkSlots;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.StockQueries;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -27,10 +27,10 @@ public class ThresholdService {
 
     private final UnitOfWork unitOfWork;
     private final SecurityLog log;
-    private final DetectionQueries detectionQueries;
+    private final AlertDetectionQueries alertDetectionQueries;
     private final DiversionDetector.Factory diversionsFactory;
     private final AlertThresholdRepository alertThresholdRepository;
-    private final DestinationQueries.Factory destinationQueriesFactory;
+    private final DiversionDestinationQueries.Factory destinationQueriesFactory;
     private final ScoreReplayQueries scoreReplayQueries;
     private final StockQueries stockQueries;
 
@@ -38,15 +38,15 @@ public class ThresholdService {
     ThresholdService(
             UnitOfWork unitOfWork,
             SecurityLog log,
-            DetectionQueries detectionQueries,
+            AlertDetectionQueries alertDetectionQueries,
             DiversionDetector.Factory diversionsFactory,
             AlertThresholdRepository alertThresholdRepository,
-            DestinationQueries.Factory destinationQueriesFactory,
+            DiversionDestinationQueries.Factory destinationQueriesFactory,
             ScoreReplayQueries scoreReplayQueries,
             StockQueries stockQueries) {
         this.unitOfWork = unitOfWork;
         this.log = log;
-        this.detectionQueries = detectionQueries;
+        this.alertDetectionQueries = alertDetectionQueries;
         this.diversionsFactory = diversionsFactory;
         this.alertThresholdRepository = alertThresholdRepository;
         this.destinationQueriesFactory = destinationQueriesFactory;
@@ -65,7 +65,7 @@ public class ThresholdService {
         long today = Duration.ofMillis(unitOfWork.now()).toDays();
         try (var slot = SLOTS.take()) {
             return unitOfWork.inTransaction(() -> ThresholdDryRun.of(
-                    detectionQueries,
+                    alertDetectionQueries,
                     diversionsFactory,
                     destinationQueriesFactory,
                     scoreReplayQueries,
@@ -78,7 +78,7 @@ public class ThresholdService {
     /** The thresholds must have no {@link AlertThresholds#faults}. */
     public void save(AlertThresholds thresholds) {
         requireValid(thresholds);
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         String values = String.format(
                 Locale.ROOT,
                 "%d/%d/%s %d/%d%%",

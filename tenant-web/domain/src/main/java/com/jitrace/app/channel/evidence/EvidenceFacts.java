@@ -1,9 +1,9 @@
 package com.jitrace.app.channel.evidence;
 
 import com.jitrace.app.channel.casefacts.CaseItems;
-import com.jitrace.app.channel.casefacts.DayChecks;
-import com.jitrace.app.consumer.report.ReportFile;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.channel.casefacts.DailyCheckCount;
+import com.jitrace.app.consumer.report.ReportWithAttachments;
+import com.jitrace.app.text.ItemNumberRange;
 import java.util.List;
 
 /**
@@ -15,8 +15,8 @@ import java.util.List;
  */
 record EvidenceFacts(
         CaseItems items,
-        List<DayChecks> checks,
-        List<ItemNumbers> seen,
-        List<ReportFile> reports,
+        List<DailyCheckCount> checks,
+        List<ItemNumberRange> seen,
+        List<ReportWithAttachments> reports,
         String territory,
         int validators) {}

@@ -2,14 +2,14 @@ package com.jitrace.app.channel.evidence;
 
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertWording;
+import com.jitrace.app.channel.casefacts.CaseItemLine;
 import com.jitrace.app.channel.casefacts.CaseItems;
-import com.jitrace.app.channel.casefacts.ItemLine;
-import com.jitrace.app.channel.casework.CaseEntry;
 import com.jitrace.app.channel.casework.CaseFile;
-import com.jitrace.app.channel.casework.CaseStep;
+import com.jitrace.app.channel.casework.CaseStepKind;
+import com.jitrace.app.channel.casework.CaseTimelineEntry;
 import com.jitrace.app.consumer.report.ProblemReport;
-import com.jitrace.app.consumer.report.ReportFile;
-import com.jitrace.app.consumer.report.ReportWords;
+import com.jitrace.app.consumer.report.ReportDescription;
+import com.jitrace.app.consumer.report.ReportWithAttachments;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.pdf.PdfDocument;
 import com.jitrace.app.pdf.PdfMetadata;
@@ -80,7 +80,7 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
             return;
         }
         items.shipments().stream().limit(SHIPMENTS_MAX).forEach(shipped -> paper.point("•", shipped.in(text, unit)));
-        List<ItemLine> lines = items.lines().stream().limit(LINES_MAX).toList();
+        List<CaseItemLine> lines = items.lines().stream().limit(LINES_MAX).toList();
         boolean units = items.hasUnits();
         paper.table(
                 units ? List.of(22, 22, 22, 12, 22) : List.of(40, 20, 40),
@@ -91,11 +91,11 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
             paper.note(text.sayCounting(
                     unit,
                     "evidence.items-cut",
-                    lines.stream().mapToInt(ItemLine::count).sum()));
+                    lines.stream().mapToInt(CaseItemLine::count).sum()));
         }
     }
 
-    private List<String> cells(ItemLine line, boolean units) {
+    private List<String> cells(CaseItemLine line, boolean units) {
         String items = line.items().in(text)
                 + (line.holder().isEmpty() ? "" : " · " + text.say("case.held-by", line.holder()));
         return units
@@ -148,9 +148,9 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
         if (!facts.reports().isEmpty()) {
             paper.heading(text.say("evidence.reports"));
         }
-        for (ReportFile one : facts.reports()) {
+        for (ReportWithAttachments one : facts.reports()) {
             ProblemReport report = one.report();
-            ReportWords words = report.words();
+            ReportDescription words = report.words();
             paper.fact(
                     MinuteFormat.of(report.reportedAt()),
                     text.say("reports.one", report.reference()) + " · " + text.say("report.kind." + words.kind()));
@@ -173,15 +173,15 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
     }
 
     private void statements(PdfDocument paper, boolean withNotes) {
-        Set<CaseStep> printed = EnumSet.of(CaseStep.ASKED, CaseStep.ANSWERED, CaseStep.DECIDED);
-        List<CaseEntry> entries = file.entries().stream()
-                .filter(entry -> printed.contains(entry.step()) || (withNotes && entry.step() == CaseStep.NOTE))
+        Set<CaseStepKind> printed = EnumSet.of(CaseStepKind.ASKED, CaseStepKind.ANSWERED, CaseStepKind.DECIDED);
+        List<CaseTimelineEntry> entries = file.entries().stream()
+                .filter(entry -> printed.contains(entry.step()) || (withNotes && entry.step() == CaseStepKind.NOTE))
                 .toList();
         if (!entries.isEmpty()) {
             paper.heading(text.say("evidence.statements"));
             cut(paper, entries.size(), ENTRIES_MAX);
         }
-        for (CaseEntry entry : entries.subList(Math.max(0, entries.size() - ENTRIES_MAX), entries.size())) {
+        for (CaseTimelineEntry entry : entries.subList(Math.max(0, entries.size() - ENTRIES_MAX), entries.size())) {
             paper.fact(MinuteFormat.of(entry.at()), entry.in(text));
             paper.quote(entry.words());
         }

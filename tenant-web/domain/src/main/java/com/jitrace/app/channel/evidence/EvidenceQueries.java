@@ -19,12 +19,12 @@ class EvidenceQueries {
         this.problemReportRepository = problemReportRepository;
     }
 
-    List<ProblemReport> chosenReports(CaseFactQueries facts, EvidenceChoice choice) {
+    List<ProblemReport> chosenReports(CaseFactQueries facts, EvidencePdfOptions choice) {
         Sql chosen = facts.reports()
                 .andIf(
                         true,
                         "r.id IN (?)",
                         choice.reports().stream().map(Sql::ascii).toList());
-        return problemReportRepository.list(chosen, 0, EvidenceChoice.REPORTS_MAX);
+        return problemReportRepository.list(chosen, 0, EvidencePdfOptions.REPORTS_MAX);
     }
 }

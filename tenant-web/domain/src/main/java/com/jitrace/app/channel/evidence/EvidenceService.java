@@ -4,7 +4,7 @@ import com.jitrace.app.channel.casefacts.CaseFactQueries;
 import com.jitrace.app.channel.casework.CaseFile;
 import com.jitrace.app.channel.casework.CaseViewService;
 import com.jitrace.app.consumer.report.ProblemReportRepository;
-import com.jitrace.app.consumer.report.ReportFile;
+import com.jitrace.app.consumer.report.ReportWithAttachments;
 import com.jitrace.app.limit.NoFreeSlotException;
 import com.jitrace.app.limit.WorkSlots;
 import com.jitrace.app.organisation.account.Allowed;
@@ -65,7 +65,7 @@ public class EvidenceService {
     }
 
     /** The PDF. Throws {@link NoFreeSlotException} when too many are asked for at once, or the server is too slow to draw it. */
-    public Optional<byte[]> read(long id, EvidenceChoice choice) {
+    public Optional<byte[]> read(long id, EvidencePdfOptions choice) {
         Optional<byte[]> pdf = caseViewService.find(id).map(file -> SLOTS.work(() -> draw(file, choice)));
         pdf.ifPresent(made -> log.record(user.required(), SecurityEvent.Kind.EXPORT, "case-" + id + ".pdf"));
         return pdf;
@@ -79,7 +79,7 @@ public class EvidenceService {
         return csv;
     }
 
-    private byte[] draw(CaseFile file, EvidenceChoice choice) {
+    private byte[] draw(CaseFile file, EvidencePdfOptions choice) {
         long id = file.alert().id();
         Texts text = Texts.in(choice.language());
         int validators = chain.network().validators().size();
@@ -116,7 +116,7 @@ public class EvidenceService {
         }
     }
 
-    private List<ReportFile> reports(CaseFactQueries facts, EvidenceChoice choice) {
+    private List<ReportWithAttachments> reports(CaseFactQueries facts, EvidencePdfOptions choice) {
 
         return evidenceQueries.chosenReports(facts, choice).stream()
                 .map(report -> problemReportRepository.fileOf(report))

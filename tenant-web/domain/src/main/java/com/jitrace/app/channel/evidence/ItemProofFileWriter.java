@@ -8,7 +8,7 @@ import com.jitrace.app.goods.code.CodeRevealService;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.pdf.PdfAttachment;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -20,7 +20,7 @@ import java.util.Optional;
 @ApplicationScoped
 class ItemProofFileWriter {
     /** @param state the verdict that the verifier must name */
-    record ItemProof(ItemNumbers item, String code, String state, PdfAttachment file) {}
+    record ItemProof(ItemNumberRange item, String code, String state, PdfAttachment file) {}
 
     /** @param verifier address of the program */
     record Proofs(List<ItemProof> all, String chainId, String verifier) {}
@@ -43,7 +43,7 @@ class ItemProofFileWriter {
     }
 
     /** Leaves out an item whose proof is larger than a report's may be. */
-    Proofs of(OrganisationId brand, List<ItemNumbers> items, Texts text) {
+    Proofs of(OrganisationId brand, List<ItemNumberRange> items, Texts text) {
         List<ItemProof> all = items.stream()
                 .flatMap(item ->
                         codeRevealService
@@ -55,7 +55,7 @@ class ItemProofFileWriter {
         return new Proofs(all, verdictProofBuilder.chainId(), baseUrl.value() + "/static/verifier.js");
     }
 
-    private ItemProof proof(ItemNumbers item, IssuedItem issued, Texts text) {
+    private ItemProof proof(ItemNumberRange item, IssuedItem issued, Texts text) {
         VerdictCaptureService.Fixed fixed = verdictCaptureService.fix(
                 Optional.of(issued.gtin().value()), issued.code().value(), CheckLocation.NONE, text.language());
         String name = "proof-" + item.ref().toLowerCase(Locale.ROOT) + "-" + (item.first() + 1) + ".json";

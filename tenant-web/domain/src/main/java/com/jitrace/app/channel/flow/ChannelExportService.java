@@ -27,7 +27,7 @@ public class ChannelExportService {
         this.channelViewService = channelViewService;
     }
 
-    public String csv(ChannelTable table, ChannelFilter filter, Language language) {
+    public String csv(ChannelTableKind table, ChannelFilter filter, Language language) {
         Texts texts = Texts.in(language);
         Stream<String> header = Stream.of(columns(table).split(" ")).map(column -> texts.say("flows.column." + column));
         return BYTE_ORDER_MARK
@@ -35,7 +35,7 @@ public class ChannelExportService {
                 + String.join("", lines(table, filter, texts).toList());
     }
 
-    private static String columns(ChannelTable table) {
+    private static String columns(ChannelTableKind table) {
         return switch (table) {
             case PLACES -> "place code checks named guessed outside outside-guessed";
             case CITIES -> "city city-code checks named guessed outside outside-guessed";
@@ -46,15 +46,19 @@ public class ChannelExportService {
         };
     }
 
-    private Stream<String> lines(ChannelTable table, ChannelFilter filter, Texts texts) {
+    private Stream<String> lines(ChannelTableKind table, ChannelFilter filter, Texts texts) {
         return switch (table) {
             case PLACES, CITIES ->
-                (table == ChannelTable.PLACES ? channelViewService.places(filter) : channelViewService.cities(filter))
+                (table == ChannelTableKind.PLACES
+                                ? channelViewService.places(filter)
+                                : channelViewService.cities(filter))
                         .stream()
                                 .map(sum -> line(
                                         List.of(place(sum.place(), texts), sum.place()), sum.checks(), sum.outside()));
             case FLOWS, CITY_FLOWS ->
-                (table == ChannelTable.FLOWS ? channelViewService.flows(filter) : channelViewService.cityFlows(filter))
+                (table == ChannelTableKind.FLOWS
+                                ? channelViewService.flows(filter)
+                                : channelViewService.cityFlows(filter))
                         .stream()
                                 .map(flow -> line(
                                         place(flow.from(), texts),
@@ -85,7 +89,7 @@ public class ChannelExportService {
         return code.isEmpty() ? texts.say("flows.no-place") : Regions.name(code, texts.language());
     }
 
-    private static String line(List<String> names, CheckCounts checks, OutsideItems outside) {
+    private static String line(List<String> names, CheckCounts checks, OutOfTerritoryItems outside) {
         Stream<String> numbers = LongStream.of(
                         checks.all(), checks.named(), checks.guessed(), outside.items(), outside.guessed())
                 .mapToObj(Long::toString);

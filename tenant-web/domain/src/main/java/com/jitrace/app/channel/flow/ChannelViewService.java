@@ -27,7 +27,7 @@ public class ChannelViewService {
     private final CurrentUser user;
     private final Clock clock;
     private final ChannelGoodsQueries channelGoodsQueries;
-    private final ChannelQueries.Factory channelQueriesFactory;
+    private final ChannelCheckSumQueries.Factory channelQueriesFactory;
     private final ItemCheckRepository itemCheckRepository;
 
     @Inject
@@ -36,7 +36,7 @@ public class ChannelViewService {
             CurrentUser user,
             Clock clock,
             ChannelGoodsQueries channelGoodsQueries,
-            ChannelQueries.Factory channelQueriesFactory,
+            ChannelCheckSumQueries.Factory channelQueriesFactory,
             ItemCheckRepository itemCheckRepository) {
         this.databases = databases;
         this.user = user;
@@ -47,43 +47,43 @@ public class ChannelViewService {
     }
 
     /** The place with the most checks first. */
-    public List<PlaceSum> places(ChannelFilter filter) {
-        return read(filter, ChannelQueries::places);
+    public List<PlaceCheckSum> places(ChannelFilter filter) {
+        return read(filter, ChannelCheckSumQueries::places);
     }
 
     /** The same for the checks whose city is known. */
-    public List<PlaceSum> cities(ChannelFilter filter) {
-        return read(filter, ChannelQueries::cities);
+    public List<PlaceCheckSum> cities(ChannelFilter filter) {
+        return read(filter, ChannelCheckSumQueries::cities);
     }
 
     /** Like {@link #flows}, with a city at each end where it is known. */
     public List<GoodsFlow> cityFlows(ChannelFilter filter) {
-        return read(filter, ChannelQueries::cityFlows);
+        return read(filter, ChannelCheckSumQueries::cityFlows);
     }
 
     /** Between regions, the flow with the most items first. */
     public List<GoodsFlow> flows(ChannelFilter filter) {
-        return read(filter, ChannelQueries::flows);
+        return read(filter, ChannelCheckSumQueries::flows);
     }
 
     /** The partners that are suspected of diversion, the one with most items outside its territory first. */
-    public List<PartnerRank> partners(ChannelFilter filter) {
-        return read(filter, ChannelQueries::partners);
+    public List<PartnerDiversionRank> partners(ChannelFilter filter) {
+        return read(filter, ChannelCheckSumQueries::partners);
     }
 
     /** The first so many of {@link #partners}, which takes less time. */
-    public List<PartnerRank> leaders(ChannelFilter filter, int rowsMax) {
+    public List<PartnerDiversionRank> leaders(ChannelFilter filter, int rowsMax) {
         return read(filter, queries -> queries.leaders(rowsMax));
     }
 
     /** Each day of the period, the oldest first. */
-    public List<DaySum> days(ChannelFilter filter) {
-        return read(filter, ChannelQueries::days);
+    public List<DailyCheckSum> days(ChannelFilter filter) {
+        return read(filter, ChannelCheckSumQueries::days);
     }
 
     /** An item that was checked at several places counts once. */
-    public OutsideItems outside(ChannelFilter filter) {
-        return read(filter, ChannelQueries::allOutside);
+    public OutOfTerritoryItems outside(ChannelFilter filter) {
+        return read(filter, ChannelCheckSumQueries::allOutside);
     }
 
     /** The filter's own product and partner come first, so that they are among a long list's choices. */
@@ -98,7 +98,7 @@ public class ChannelViewService {
                                 .toList()));
     }
 
-    private <T> T read(ChannelFilter filter, Function<ChannelQueries, T> query) {
+    private <T> T read(ChannelFilter filter, Function<ChannelCheckSumQueries, T> query) {
         long today = Duration.ofMillis(clock.millis()).toDays();
         return databases.inTransaction(
                 user.required().organisation(), () -> query.apply(channelQueriesFactory.untilToday(filter, today)));

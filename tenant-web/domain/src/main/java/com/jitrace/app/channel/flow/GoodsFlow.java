@@ -5,4 +5,4 @@ package com.jitrace.app.channel.flow;
  *
  * @param from "" if the record names no place
  */
-public record GoodsFlow(String from, String to, OutsideItems outside) {}
+public record GoodsFlow(String from, String to, OutOfTerritoryItems outside) {}

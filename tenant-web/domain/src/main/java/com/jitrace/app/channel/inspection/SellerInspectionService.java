@@ -5,13 +5,13 @@ import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRecorder;
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.alert.AlertStrength;
-import com.jitrace.app.channel.casefacts.ItemLine;
-import com.jitrace.app.channel.casefacts.VisitedItemQueries;
-import com.jitrace.app.channel.casework.CaseEntry;
+import com.jitrace.app.channel.casefacts.CaseItemLine;
+import com.jitrace.app.channel.casefacts.SellerVisitItemQueries;
 import com.jitrace.app.channel.casework.CaseLogRepository;
-import com.jitrace.app.channel.casework.CaseStep;
+import com.jitrace.app.channel.casework.CaseStepKind;
+import com.jitrace.app.channel.casework.CaseTimelineEntry;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
-import com.jitrace.app.consumer.scananalysis.ItemWay;
+import com.jitrace.app.consumer.scananalysis.ItemExpectedLocation;
 import com.jitrace.app.consumer.verification.ProvableVerdict;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.AdministrativeDivisions;
@@ -53,7 +53,7 @@ public class SellerInspectionService {
     private final CodeLookup codeLookup;
     private final AlertRecorder alertRecorder;
     private final AlertRepository alertRepository;
-    private final VisitedItemQueries visitedItemQueries;
+    private final SellerVisitItemQueries sellerVisitItemQueries;
     private final CaseLogRepository caseLogRepository;
 
     @Inject
@@ -63,14 +63,14 @@ public class SellerInspectionService {
             CodeLookup codeLookup,
             AlertRecorder alertRecorder,
             AlertRepository alertRepository,
-            VisitedItemQueries visitedItemQueries,
+            SellerVisitItemQueries sellerVisitItemQueries,
             CaseLogRepository caseLogRepository) {
         this.unitOfWork = unitOfWork;
         this.verdictService = verdictService;
         this.codeLookup = codeLookup;
         this.alertRecorder = alertRecorder;
         this.alertRepository = alertRepository;
-        this.visitedItemQueries = visitedItemQueries;
+        this.sellerVisitItemQueries = sellerVisitItemQueries;
         this.caseLogRepository = caseLogRepository;
     }
 
@@ -78,14 +78,16 @@ public class SellerInspectionService {
      * @param place a region or country, or ""
      * @param city or ""
      */
-    public ShelfItem lookUp(String scanned, String place, String city) {
+    public InspectedItem lookUp(String scanned, String place, String city) {
         return codeLookup
                 .read(unitOfWork.user().organisation(), scanned)
                 .filter(code -> isIssued(code, HiddenCodeLink.read(scanned)))
                 .map(code -> known(scanned, verdictService.look(code.value()), SellerVisit.area(place, city)))
-                .orElseGet(() -> new ShelfItem(
+                .orElseGet(() -> new InspectedItem(
                         HiddenCodeLink.withoutHiddenCode(scanned),
-                        CodeLookup.isHiddenCodeAlone(scanned) ? ShelfItem.Sign.HIDDEN_CODE : ShelfItem.Sign.NOT_ISSUED,
+                        CodeLookup.isHiddenCodeAlone(scanned)
+                                ? InspectedItem.Sign.HIDDEN_CODE
+                                : InspectedItem.Sign.NOT_ISSUED,
                         "",
                         Optional.empty(),
                         Optional.empty()));
@@ -101,16 +103,16 @@ public class SellerInspectionService {
                 .isPresent());
     }
 
-    private ShelfItem known(String scanned, ProvableVerdict answer, String place) {
+    private InspectedItem known(String scanned, ProvableVerdict answer, String place) {
         CheckedItem item = answer.checked()
                 .orElseThrow(() -> new IllegalStateException(
                         "an issued code got the verdict " + answer.verdict().state()));
-        return new ShelfItem(
+        return new InspectedItem(
                 scanned,
-                ShelfItem.sign(answer.verdict(), item, place),
+                InspectedItem.sign(answer.verdict(), item, place),
                 answer.verdict().product().map(ProductData::name).orElse(""),
                 Optional.of(item),
-                Optional.of(unitOfWork.inTransaction(() -> visitedItemQueries.line(item))));
+                Optional.of(unitOfWork.inTransaction(() -> sellerVisitItemQueries.line(item))));
     }
 
     /** Opens a case, and gives it to the signed-in person. */
@@ -120,35 +122,39 @@ public class SellerInspectionService {
             return new NotOpened(fault.get());
         }
         // a link and its typed code are one item
-        Map<Object, ShelfItem> shelf = new LinkedHashMap<>();
+        Map<Object, InspectedItem> shelf = new LinkedHashMap<>();
         for (String code : visit.codes()) {
-            ShelfItem one = lookUp(code, visit.place(), visit.city());
-            shelf.putIfAbsent(one.line().<Object>map(ItemLine::items).orElse(code), one);
+            InspectedItem one = lookUp(code, visit.place(), visit.city());
+            shelf.putIfAbsent(one.line().<Object>map(CaseItemLine::items).orElse(code), one);
         }
         AlertFinding finding = finding(visit, List.copyOf(shelf.values()));
         return new Opened(unitOfWork.inTransaction(() -> {
             long id = alertRecorder.raise(finding).orElseThrow().id();
             alertRepository.assign(id, unitOfWork.user().accountId(), unitOfWork.now());
-            visitedItemQueries.add(id, items(shelf.values().stream()));
+            sellerVisitItemQueries.add(id, items(shelf.values().stream()));
             items(shelf.values().stream().filter(one -> visit.bought() || one.isSuspect()))
                     .forEach(item -> alertRepository.addCode(id, item.ref(), item.index()));
             if (!visit.words().isEmpty()) {
                 caseLogRepository.add(
                         id,
-                        new CaseEntry(
-                                CaseStep.NOTE, unitOfWork.user().displayName(), "", visit.words(), unitOfWork.now()));
+                        new CaseTimelineEntry(
+                                CaseStepKind.NOTE,
+                                unitOfWork.user().displayName(),
+                                "",
+                                visit.words(),
+                                unitOfWork.now()));
             }
             return id;
         }));
     }
 
     /** It names the partner that had the most of the suspect items, or else of all. */
-    private AlertFinding finding(SellerVisit visit, List<ShelfItem> shelf) {
-        boolean suspect = shelf.stream().anyMatch(ShelfItem::isSuspect);
+    private AlertFinding finding(SellerVisit visit, List<InspectedItem> shelf) {
+        boolean suspect = shelf.stream().anyMatch(InspectedItem::isSuspect);
         String partner = items(shelf.stream().filter(one -> one.isSuspect() == suspect)).stream()
                 .map(CheckedItem::way)
                 .filter(way -> way.withPartner() && !way.isGone())
-                .collect(Collectors.groupingBy(ItemWay::holder, TreeMap::new, Collectors.counting()))
+                .collect(Collectors.groupingBy(ItemExpectedLocation::holder, TreeMap::new, Collectors.counting()))
                 .entrySet()
                 .stream()
                 .max(Map.Entry.comparingByValue())
@@ -170,26 +176,26 @@ public class SellerInspectionService {
                 reasons(visit, shelf));
     }
 
-    private List<AlertFinding.Reason> reasons(SellerVisit visit, List<ShelfItem> shelf) {
+    private List<AlertFinding.Reason> reasons(SellerVisit visit, List<InspectedItem> shelf) {
         // a known city is named as the alert's place, in the reader's language
         String city = AdministrativeDivisions.known(visit.area()) ? "" : visit.city();
         List<AlertFinding.Reason> reasons = new ArrayList<>(List.of(
                 new AlertFinding.Reason("seller", visit.seller() + (city.isEmpty() ? "" : ", " + city)),
                 new AlertFinding.Reason("visited-by", unitOfWork.user().displayName())));
         shelf.stream()
-                .collect(Collectors.groupingBy(ShelfItem::sign, TreeMap::new, Collectors.counting()))
+                .collect(Collectors.groupingBy(InspectedItem::sign, TreeMap::new, Collectors.counting()))
                 .forEach((sign, count) -> reasons.add(new AlertFinding.Reason(
                         "shelf-" + sign.name().toLowerCase(Locale.ROOT).replace('_', '-'), count)));
         shelf.stream()
-                .filter(one -> one.sign() == ShelfItem.Sign.NOT_ISSUED)
+                .filter(one -> one.sign() == InspectedItem.Sign.NOT_ISSUED)
                 .limit(QUOTED_CODES_MAX)
-                .map(ShelfItem::scanned)
+                .map(InspectedItem::scanned)
                 .forEach(text -> reasons.add(new AlertFinding.Reason(
                         "unknown-label", text.substring(0, Math.min(text.length(), QUOTED_CHARACTERS_MAX)))));
         return reasons;
     }
 
-    private static List<CheckedItem> items(Stream<ShelfItem> some) {
+    private static List<CheckedItem> items(Stream<InspectedItem> some) {
         return some.flatMap(one -> one.item().stream()).toList();
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.channel.inspection;
 
-import com.jitrace.app.channel.casework.CaseEntry;
+import com.jitrace.app.channel.casework.CaseTimelineEntry;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
 import java.util.List;
@@ -47,6 +47,8 @@ public record SellerVisit(boolean bought, String seller, String place, String ci
         } else if (codes.size() > CODES_MAX) {
             return Optional.of("visit.too-many");
         }
-        return words.length() > CaseEntry.WORDS_CHARACTERS_MAX ? Optional.of("visit.words-long") : Optional.empty();
+        return words.length() > CaseTimelineEntry.WORDS_CHARACTERS_MAX
+                ? Optional.of("visit.words-long")
+                : Optional.empty();
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.channel.question;
 
+import com.jitrace.app.channel.casefacts.CaseItemLine;
 import com.jitrace.app.channel.casefacts.CaseItems;
-import com.jitrace.app.channel.casefacts.ItemLine;
 import java.util.List;
 
 /**
@@ -24,7 +24,7 @@ public record BrandQuestion(
      *
      * @param items how many there are, of which {@code lines} may name fewer
      */
-    public record AskedGoods(String product, String lot, int items, List<ItemLine> lines) {
+    public record AskedGoods(String product, String lot, int items, List<CaseItemLine> lines) {
         static final AskedGoods NONE = new AskedGoods("", "", 0, List.of());
 
         public AskedGoods {
@@ -36,7 +36,7 @@ public record BrandQuestion(
         }
 
         public int unlisted() {
-            return items - lines.stream().mapToInt(ItemLine::count).sum();
+            return items - lines.stream().mapToInt(CaseItemLine::count).sum();
         }
     }
 

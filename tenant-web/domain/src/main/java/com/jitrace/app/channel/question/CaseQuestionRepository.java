@@ -1,9 +1,9 @@
 package com.jitrace.app.channel.question;
 
+import com.jitrace.app.channel.casefacts.CaseItemLine;
 import com.jitrace.app.channel.casefacts.CheckPlace;
-import com.jitrace.app.channel.casefacts.ItemLine;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -43,7 +43,7 @@ class CaseQuestionRepository {
                                 question.words(),
                                 question.askedAt()))
                 .execute(session);
-        for (ItemLine line : goods.lines()) {
+        for (CaseItemLine line : goods.lines()) {
             Sql.of(
                             "INSERT INTO case_question_item (question_id, ref, first_index, last_index, case_number, pallet_number, shipped_at, places, areas) VALUES (?)"
                                     + " ON DUPLICATE KEY UPDATE ref = ref",
@@ -97,18 +97,18 @@ class CaseQuestionRepository {
         return open;
     }
 
-    private List<ItemLine> lines(String id) {
+    private List<CaseItemLine> lines(String id) {
         return Sql.of(
                         "SELECT ref, first_index, last_index, case_number, pallet_number, shipped_at, IF(areas = '', places, areas) AS finest_places FROM case_question_item WHERE question_id = ? ORDER BY ref, first_index",
                         id)
                 .list(
                         session,
-                        row -> new ItemLine(
-                                new ItemNumbers(
+                        row -> new CaseItemLine(
+                                new ItemNumberRange(
                                         row.getString("ref"), row.getInt("first_index"), row.getInt("last_index")),
                                 row.getString("case_number"),
                                 row.getString("pallet_number"),
-                                new ItemLine.Shipment(row.getLong("shipped_at"), "", "", ""),
+                                new CaseItemLine.Shipment(row.getLong("shipped_at"), "", "", ""),
                                 CheckPlace.read(row.getString("finest_places")),
                                 ""));
     }

@@ -4,16 +4,16 @@ import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.casefacts.CaseFactQueries;
+import com.jitrace.app.channel.casefacts.CaseItemLine;
 import com.jitrace.app.channel.casefacts.CaseItems;
-import com.jitrace.app.channel.casefacts.ItemLine;
-import com.jitrace.app.channel.casework.CaseEntry;
 import com.jitrace.app.channel.casework.CaseLogRepository;
-import com.jitrace.app.channel.casework.CaseStep;
+import com.jitrace.app.channel.casework.CaseStepKind;
 import com.jitrace.app.channel.casework.CaseStepResult;
+import com.jitrace.app.channel.casework.CaseTimelineEntry;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.partner.PartnershipState;
@@ -72,10 +72,10 @@ public class PartnerQuestionService {
             return CaseStepResult.NOT_FOUND;
         } else if (!canAnswer(known.get())) {
             return CaseStepResult.NOBODY_TO_ASK;
-        } else if (!CaseEntry.areWords(words)) {
+        } else if (!CaseTimelineEntry.areWords(words)) {
             return CaseStepResult.WORDS;
         }
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         String party = known.get().finding().partner();
         return unitOfWork.inTransaction(() -> caseLogRepository.step(id, alert -> {
             if (!alert.finding().partner().equals(party)) {
@@ -96,7 +96,8 @@ public class PartnerQuestionService {
             caseQuestionRepository.add(question, id, who.accountId());
             caseLogRepository.add(
                     id,
-                    new CaseEntry(CaseStep.ASKED, who.displayName(), partnerName(alert), words, question.askedAt()));
+                    new CaseTimelineEntry(
+                            CaseStepKind.ASKED, who.displayName(), partnerName(alert), words, question.askedAt()));
             eventPublisher.publish(new PartnerAsked(question.id(), id));
             return CaseStepResult.DONE;
         }));
@@ -125,15 +126,16 @@ public class PartnerQuestionService {
         CaseItems items = caseFactQueriesFactory.create(alert, unitOfWork.now()).items();
         boolean scanned = Set.of(AlertKind.REFUSED_ATTEMPT, AlertKind.FOREIGN_RETURN)
                 .contains(alert.finding().kind());
-        List<ItemLine> lines = items.lines().stream()
+        List<CaseItemLine> lines = items.lines().stream()
                 .filter(line -> scanned || line.holder().isEmpty())
-                .map(line ->
-                        scanned ? new ItemLine(line.items(), "", "", ItemLine.Shipment.NONE, line.places(), "") : line)
+                .map(line -> scanned
+                        ? new CaseItemLine(line.items(), "", "", CaseItemLine.Shipment.NONE, line.places(), "")
+                        : line)
                 .toList();
         return new BrandQuestion.AskedGoods(
                 alert.productName(),
                 alert.finding().goods().lot(),
-                lines.stream().mapToInt(ItemLine::count).sum(),
+                lines.stream().mapToInt(CaseItemLine::count).sum(),
                 lines.stream().limit(LINES_MAX).toList());
     }
 }

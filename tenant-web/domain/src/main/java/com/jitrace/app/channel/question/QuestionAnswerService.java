@@ -1,7 +1,7 @@
 package com.jitrace.app.channel.question;
 
-import com.jitrace.app.channel.casework.CaseEntry;
 import com.jitrace.app.channel.casework.CaseStepResult;
+import com.jitrace.app.channel.casework.CaseTimelineEntry;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.EventPublisher;
@@ -46,7 +46,7 @@ public class QuestionAnswerService {
             Optional<BrandQuestion> question = caseQuestionRepository.findReceived(id);
             if (question.isEmpty()) {
                 return CaseStepResult.NOT_FOUND;
-            } else if (!CaseEntry.areWords(words)) {
+            } else if (!CaseTimelineEntry.areWords(words)) {
                 return CaseStepResult.WORDS;
             } else if (!caseQuestionRepository.answer(id, words.strip(), unitOfWork.now())) {
                 return CaseStepResult.ALREADY_ANSWERED;

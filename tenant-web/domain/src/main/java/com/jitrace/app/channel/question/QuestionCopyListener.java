@@ -1,8 +1,8 @@
 package com.jitrace.app.channel.question;
 
-import com.jitrace.app.channel.casework.CaseEntry;
 import com.jitrace.app.channel.casework.CaseLogRepository;
-import com.jitrace.app.channel.casework.CaseStep;
+import com.jitrace.app.channel.casework.CaseStepKind;
+import com.jitrace.app.channel.casework.CaseTimelineEntry;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
@@ -97,8 +97,8 @@ class QuestionCopyListener implements DomainEventListener {
                         if (caseQuestionRepository.answer(question.id(), question.answer(), question.answeredAt())) {
                             caseLogRepository.add(
                                     asker.alert(),
-                                    new CaseEntry(
-                                            CaseStep.ANSWERED,
+                                    new CaseTimelineEntry(
+                                            CaseStepKind.ANSWERED,
                                             asker.partner(),
                                             "",
                                             question.answer(),

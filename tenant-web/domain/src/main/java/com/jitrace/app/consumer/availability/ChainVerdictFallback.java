@@ -44,16 +44,16 @@ class ChainVerdictFallback {
             issued = warnedBatchCache.locate(code);
         } catch (RuntimeException e) {
             LOG.log(Level.FINE, "the batch's key is not in memory, so only recalls of all its items are found", e);
-            return ChainItem.read(chain, code.ref(), Optional.empty())
+            return ChainStateItem.read(chain, code.ref(), Optional.empty())
                     .map(batch -> judge(asked, batch, Optional.empty()));
         }
         return issued.filter(item -> gtin.map(item.gtin().value()::equals).orElse(true))
-                .flatMap(item -> ChainItem.read(chain, item.ref(), Optional.of(item.index()))
+                .flatMap(item -> ChainStateItem.read(chain, item.ref(), Optional.of(item.index()))
                         .map(recorded -> judge(asked, recorded, Optional.of(item))));
     }
 
     /** @param located empty if only its batch is known */
-    private Verdict judge(Verdict asked, ChainItem item, Optional<IssuedItem> located) {
+    private Verdict judge(Verdict asked, ChainStateItem item, Optional<IssuedItem> located) {
         Optional<Verdict.Recall> recall =
                 item.recallScope().map(scope -> asked.recall().orElseGet(() -> new Verdict.Recall(scope, "", "", "")));
         Verdict known = withoutItem(asked, item.brand(), recall);

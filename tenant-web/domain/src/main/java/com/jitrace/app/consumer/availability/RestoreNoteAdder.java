@@ -82,8 +82,8 @@ class RestoreNoteAdder {
     private boolean hasLostLot(RestoreGap gap, Verdict verdict, IssuedItem item) {
         return verdict.standing().lot().isEmpty()
                 && gap.hasStepOf(verdict)
-                && ChainItem.read(chain, item.ref(), Optional.of(item.index()))
-                        .filter(ChainItem::hasLot)
+                && ChainStateItem.read(chain, item.ref(), Optional.of(item.index()))
+                        .filter(ChainStateItem::hasLot)
                         .isPresent();
     }
 

@@ -10,8 +10,8 @@ import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.RecalledItemQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -35,7 +35,7 @@ class WarnedBatchCache {
     private record WarnedBatch(
             OrganisationId brand,
             Function<Code, Optional<IssuedItem>> locator,
-            List<Run.Span> lost,
+            List<ItemStateRun.Span> lost,
             List<Integer> copied) {}
 
     private final Cache<String, WarnedBatch> byRef = Caffeine.newBuilder()
@@ -95,7 +95,7 @@ class WarnedBatchCache {
     }
 
     private Set<String> loadInTransaction(OrganisationId brand) {
-        Map<String, List<Run.Span>> lost = goodsMarkRepository.newestLostRanges(LOST_RANGES_PER_BRAND_MAX);
+        Map<String, List<ItemStateRun.Span>> lost = goodsMarkRepository.newestLostRanges(LOST_RANGES_PER_BRAND_MAX);
         Map<String, List<Integer>> copied = checkHistoryRepository.copied(COPIED_CODES_PER_BRAND_MAX);
         Set<String> refs = Stream.of(
                         recalledItemQueries.partlyRecalledBatches(),

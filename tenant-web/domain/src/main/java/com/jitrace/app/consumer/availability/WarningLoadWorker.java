@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.availability;
 
 import com.jitrace.app.organisation.background.BackgroundWork;
-import com.jitrace.app.organisation.background.NextTurn;
+import com.jitrace.app.organisation.background.NextWorkTurn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkTurn;
 import com.jitrace.app.organisation.tenancy.Organisation;
@@ -52,12 +52,12 @@ class WarningLoadWorker implements BackgroundWork {
     }
 
     @Override
-    public NextTurn takeTurn(WorkTurn turn) {
+    public NextWorkTurn takeTurn(WorkTurn turn) {
         beginRoundIfDue();
         while (!due.isEmpty() && turn.hasTime()) {
             tryToLoad(due.removeFirst(), turn);
         }
-        return NextTurn.WHEN_WOKEN;
+        return NextWorkTurn.WHEN_WOKEN;
     }
 
     private void beginRoundIfDue() {

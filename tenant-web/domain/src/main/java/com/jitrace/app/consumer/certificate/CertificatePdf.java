@@ -1,8 +1,8 @@
 package com.jitrace.app.consumer.certificate;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
-import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.reportpdf.VerdictBundle;
 import com.jitrace.app.consumer.verification.ProvableVerdict;
 import com.jitrace.app.consumer.verification.Verdict;
@@ -53,7 +53,7 @@ public class CertificatePdf {
     }
 
     /** Refuses in the second before the published log shows the last act: the attached proof would contradict the paper. */
-    OwnerAnswer<byte[]> draw(OwnableItem item, ItemOwnership owner, Texts chosen) {
+    OwnerRequestResult<byte[]> draw(OwnableItem item, ItemOwnership owner, Texts chosen) {
         Texts text = PdfMetadata.canPrint(chosen.language().script()) ? chosen : Texts.in(Language.ENGLISH);
         ProvableVerdict answer =
                 verdictService.verifyToProve(Optional.empty(), item.verdict().code(), CheckLocation.NONE);
@@ -96,7 +96,7 @@ public class CertificatePdf {
                             verdictProofBuilder.succession(),
                             VerdictJson.of(answer.verdict(), proof, text.language())),
                     text.say("paper.file-words")));
-            return OwnerAnswer.of(paper.finish(title, (page, pages) -> text.say("paper.page", page, pages)));
+            return OwnerRequestResult.of(paper.finish(title, (page, pages) -> text.say("paper.page", page, pages)));
         }
     }
 

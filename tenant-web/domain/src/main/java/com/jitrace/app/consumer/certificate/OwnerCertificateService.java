@@ -2,9 +2,9 @@ package com.jitrace.app.consumer.certificate;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnableItemFinder;
-import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
 import com.jitrace.app.consumer.ownership.OwnerRequest;
+import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.limit.WorkSlots;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -60,28 +60,28 @@ public class OwnerCertificateService {
     }
 
     /** @param request its subject is one of the {@link #FORMS} */
-    public OwnerAnswer<byte[]> certify(OwnableItem item, OwnerRequest request, Language language) {
+    public OwnerRequestResult<byte[]> certify(OwnableItem item, OwnerRequest request, Language language) {
         return item.askedBy("certificate", request, OwnerRequest.VALID_MAX)
                 .then(owner -> write(item, owner, request.subject(), language)
                         .then(file -> databases.inControlTransaction(() -> {
                             ownerCertificateRepository.remember(item, owner, file);
-                            return OwnerAnswer.of(file);
+                            return OwnerRequestResult.of(file);
                         })));
     }
 
-    private OwnerAnswer<byte[]> write(OwnableItem item, ItemOwnership owner, String form, Language language) {
+    private OwnerRequestResult<byte[]> write(OwnableItem item, ItemOwnership owner, String form, Language language) {
         OrganisationId brand = item.issued().brand();
         if (!FORMS.containsKey(form)) {
             return OwnerRefusal.WORDS.answer();
         } else if (form.equals("pdf")) {
             return SLOTS.work(() -> pdfs.draw(item, owner, Texts.in(language))
-                    .then(pdf -> OwnerAnswer.of(
+                    .then(pdf -> OwnerRequestResult.of(
                             certificateSigningKeys.forPdfs(brand).sign(pdf, Instant.ofEpochMilli(item.now())))));
         }
         CredentialIssuer issuer = certificateSigningKeys.forCredentials(brand);
         CanonicalJson credential = issuer.credential("OwnershipCredential", subject(item, owner), item.now())
                 .with("credentialStatus", credentialStatusListService.entries(owner, form.equals("jwt")));
-        return OwnerAnswer.of(form.equals("jwt") ? issuer.asJwt(credential) : issuer.withProof(credential));
+        return OwnerRequestResult.of(form.equals("jwt") ? issuer.asJwt(credential) : issuer.withProof(credential));
     }
 
     private static CanonicalJson subject(OwnableItem item, ItemOwnership owner) {

@@ -4,8 +4,8 @@ import com.jitrace.app.consumer.ownership.ClaimRightRepository;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnableItemFinder;
 import com.jitrace.app.consumer.ownership.OwnerActSubmitter;
-import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.ownership.OwnershipQueries;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.organisation.account.Allowed;
@@ -13,7 +13,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.chain.entry.Dispute;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -32,12 +32,12 @@ public class DisputeDecisionService {
      *
      * @param steps what the brand can do now; none while its last step waits for the chain
      */
-    public record DisputeFile(DisputeCase dispute, OwnableItem item, List<DisputeStep> steps) {}
+    public record DisputeFile(DisputeCase dispute, OwnableItem item, List<DisputeAction> steps) {}
 
     private final UnitOfWork unitOfWork;
     private final OwnableItemFinder ownableItemFinder;
     private final OwnerActSubmitter ownerActSubmitter;
-    private final ChainRules rules;
+    private final ChainRulesVersion rules;
     private final CodeLookup codeLookup;
     private final OwnerDisputeRepository ownerDisputeRepository;
     private final ClaimRightRepository claimRightRepository;
@@ -48,7 +48,7 @@ public class DisputeDecisionService {
             UnitOfWork unitOfWork,
             OwnableItemFinder ownableItemFinder,
             OwnerActSubmitter ownerActSubmitter,
-            ChainRules rules,
+            ChainRulesVersion rules,
             CodeLookup codeLookup,
             OwnerDisputeRepository ownerDisputeRepository,
             ClaimRightRepository claimRightRepository,
@@ -81,9 +81,9 @@ public class DisputeDecisionService {
                 .toList();
     }
 
-    private List<DisputeStep> steps(String id, OwnableItem item) {
+    private List<DisputeAction> steps(String id, OwnableItem item) {
         return decidable(id, item)
-                .map(dispute -> DisputeStep.possible(dispute, item))
+                .map(dispute -> DisputeAction.possible(dispute, item))
                 .orElse(List.of());
     }
 
@@ -97,7 +97,7 @@ public class DisputeDecisionService {
     }
 
     /** Opens a case without a buyer, for example when a shop still has an item that is registered. */
-    public OwnerAnswer<OwnableItem> open(String scanned) {
+    public OwnerRequestResult<OwnableItem> open(String scanned) {
         Optional<OwnableItem> found = codeLookup
                 .read(unitOfWork.user().organisation(), scanned)
                 .flatMap(code -> ownableItemFinder.find(code.value()))
@@ -114,13 +114,13 @@ public class DisputeDecisionService {
                 ownerDisputeRepository.open(unitOfWork.newId(), item, "", "");
                 claimRightRepository.noteCodeKnown(item);
             }
-            return OwnerAnswer.of(item);
+            return OwnerRequestResult.of(item);
         });
     }
 
-    public OwnerAnswer<DisputeStep> decide(String id, DisputeStep step) {
+    public OwnerRequestResult<DisputeAction> decide(String id, DisputeAction step) {
         RequestOrigin.requireRecentFactor();
-        if (step == DisputeStep.MARK && !rules.haveDisputes()) {
+        if (step == DisputeAction.MARK && !rules.haveDisputes()) {
             return OwnerRefusal.RULES_TOO_OLD.answer();
         }
         return files(() -> ownerDisputeRepository.find(AsciiColumn.searchValue(id)).stream()
@@ -131,10 +131,10 @@ public class DisputeDecisionService {
                 .orElseGet(OwnerRefusal.NOTHING_TO_DO::answer);
     }
 
-    private OwnerAnswer<DisputeStep> take(DisputeFile file, DisputeStep step) {
+    private OwnerRequestResult<DisputeAction> take(DisputeFile file, DisputeAction step) {
         OwnableItem item = file.item();
         Optional<DisputeCase> current = decidable(file.dispute().getId(), item)
-                .filter(dispute -> DisputeStep.possible(dispute, item).contains(step));
+                .filter(dispute -> DisputeAction.possible(dispute, item).contains(step));
         if (current.isEmpty()) {
             return OwnerRefusal.NOTHING_TO_DO.answer();
         }
@@ -149,7 +149,7 @@ public class DisputeDecisionService {
             }
             case DECLINE -> dispute.close(DisputeCase.Outcome.DECLINED);
         }
-        return OwnerAnswer.of(step);
+        return OwnerRequestResult.of(step);
     }
 
     private void announce(DisputeCase dispute, OwnableItem item, Dispute.Kind kind) {

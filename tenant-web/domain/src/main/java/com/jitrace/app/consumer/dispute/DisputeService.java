@@ -4,9 +4,9 @@ import com.jitrace.app.consumer.ownership.ClaimRightRepository;
 import com.jitrace.app.consumer.ownership.ItemClaimService;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnerActSubmitter;
-import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
 import com.jitrace.app.consumer.ownership.OwnerRequest;
+import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
@@ -46,7 +46,7 @@ public class DisputeService {
     }
 
     /** "I bought this new". It changes nothing in public, because any former owner knows the hidden code too. */
-    public OwnerAnswer<DisputeCase.Outcome> open(OwnableItem item, String hiddenCode, String key, String words) {
+    public OwnerRequestResult<DisputeCase.Outcome> open(OwnableItem item, String hiddenCode, String key, String words) {
         if (!fit(words)) {
             return OwnerRefusal.WORDS.answer();
         } else if (!OwnableItem.isKey(key)) {
@@ -60,11 +60,11 @@ public class DisputeService {
                 .then(known -> ownerActSubmitter.alone(item, () -> store(item, key, words.strip())));
     }
 
-    private OwnerAnswer<DisputeCase.Outcome> store(OwnableItem item, String key, String words) {
+    private OwnerRequestResult<DisputeCase.Outcome> store(OwnableItem item, String key, String words) {
         Optional<DisputeCase.Outcome> running =
                 outcome(item, key).filter(outcome -> outcome != DisputeCase.Outcome.DECLINED);
         if (running.isPresent()) {
-            return OwnerAnswer.of(running.get());
+            return OwnerRequestResult.of(running.get());
         } else if (ownerDisputeRepository.openOf(item.id()).size() >= OPEN_CASES_AN_ITEM_MAX) {
             return OwnerRefusal.TOO_OFTEN.answer();
         }
@@ -72,13 +72,13 @@ public class DisputeService {
         openCase(id, item, key, words);
         eventPublisher.publish(
                 new DisputeOpened(id, item.issued().ref(), item.issued().index()));
-        return OwnerAnswer.of(DisputeCase.Outcome.OPEN);
+        return OwnerRequestResult.of(DisputeCase.Outcome.OPEN);
     }
 
-    public OwnerAnswer<DisputeCase.Outcome> follow(OwnableItem item, String key) {
+    public OwnerRequestResult<DisputeCase.Outcome> follow(OwnableItem item, String key) {
         return ownerActSubmitter
                 .read(item, () -> outcome(item, key))
-                .map(OwnerAnswer::of)
+                .map(OwnerRequestResult::of)
                 .orElseGet(OwnerRefusal.NOTHING_TO_DO::answer);
     }
 
@@ -91,7 +91,7 @@ public class DisputeService {
     }
 
     /** @param request its subject is the holder's answer, which replaces an earlier one */
-    public OwnerAnswer<ItemOwnership> answer(OwnableItem item, OwnerRequest request) {
+    public OwnerRequestResult<ItemOwnership> answer(OwnableItem item, OwnerRequest request) {
         if (!fit(request.subject())) {
             return OwnerRefusal.WORDS.answer();
         }
@@ -107,7 +107,7 @@ public class DisputeService {
                     ownerDisputeRepository
                             .openOf(item.id())
                             .forEach(dispute -> dispute.answer(request.subject().strip()));
-                    return OwnerAnswer.of(owner);
+                    return OwnerRequestResult.of(owner);
                 }));
     }
 

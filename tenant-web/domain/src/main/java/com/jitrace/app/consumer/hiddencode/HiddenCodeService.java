@@ -4,7 +4,7 @@ import com.jitrace.app.consumer.campaign.VoucherService;
 import com.jitrace.app.consumer.ownership.HiddenCodeUseCounter;
 import com.jitrace.app.consumer.ownership.ItemClaimService;
 import com.jitrace.app.consumer.ownership.OwnableItem;
-import com.jitrace.app.consumer.ownership.OwnerAnswer;
+import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.CodeLookup;
@@ -68,6 +68,6 @@ public class HiddenCodeService {
     }
 
     private boolean isRight(OwnableItem item, String hiddenCode) {
-        return itemClaimService.checkHiddenCode(item, hiddenCode) instanceof OwnerAnswer.Granted;
+        return itemClaimService.checkHiddenCode(item, hiddenCode) instanceof OwnerRequestResult.Granted;
     }
 }

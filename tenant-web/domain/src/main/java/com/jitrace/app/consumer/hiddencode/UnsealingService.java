@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.hiddencode;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.scananalysis.CheckCountWorker;
-import com.jitrace.app.consumer.scananalysis.ItemWay;
+import com.jitrace.app.consumer.scananalysis.ItemExpectedLocation;
 import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.consumer.unsealing.ItemOpened;
 import com.jitrace.app.consumer.unsealing.Unsealing;
@@ -28,7 +28,7 @@ class UnsealingService {
 
     private final Databases databases;
     private final UnsealingRepository unsealings;
-    private final UnsealingStepRepository steps;
+    private final UnsealingOutboxRepository unsealingOutboxRepository;
     private final CheckCountWorker checkCountWorker;
     private final EventPublisher eventPublisher;
 
@@ -36,12 +36,12 @@ class UnsealingService {
     UnsealingService(
             Databases databases,
             UnsealingRepository unsealings,
-            UnsealingStepRepository steps,
+            UnsealingOutboxRepository unsealingOutboxRepository,
             CheckCountWorker checkCountWorker,
             EventPublisher eventPublisher) {
         this.databases = databases;
         this.unsealings = unsealings;
-        this.steps = steps;
+        this.unsealingOutboxRepository = unsealingOutboxRepository;
         this.checkCountWorker = checkCountWorker;
         this.eventPublisher = eventPublisher;
     }
@@ -51,7 +51,7 @@ class UnsealingService {
         countIfUsedAgain(item, visit);
         Verdict.Standing standing = item.verdict().standing();
         if (standing.seal().isIntact() && WITH_BUYERS.contains(standing.status())) {
-            ItemWay way = item.checked().way();
+            ItemExpectedLocation way = item.checked().way();
             String area = AdministrativeDivisions.city(location.area());
             String day = TimeZones.day(item.now(), location.isEmpty() ? way.lastRegion() : location.region())
                     .toString();
@@ -71,7 +71,7 @@ class UnsealingService {
         IssuedItem issued = item.issued();
         boolean added = unsealings.addFirst(issued.ref(), issued.index(), first, partner);
         if (added) {
-            steps.addOpened(item, first);
+            unsealingOutboxRepository.addOpened(item, first);
             eventPublisher.publish(new ItemOpened(
                     issued.ref(),
                     issued.index(),
@@ -94,7 +94,7 @@ class UnsealingService {
         IssuedItem issued = item.issued();
         databases.inTransaction(issued.brand(), () -> {
             unsealings.withdraw(issued.ref(), issued.index());
-            steps.addWithdrawn(item);
+            unsealingOutboxRepository.addWithdrawn(item);
             eventPublisher.publish(new UnsealingWithdrawn(issued.ref(), issued.index(), account, item.now()));
             return true;
         });

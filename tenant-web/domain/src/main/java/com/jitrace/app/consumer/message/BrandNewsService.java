@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.message;
 
-import com.jitrace.app.consumer.service.CareRefusal;
+import com.jitrace.app.consumer.service.AfterSalesRefusal;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.suspension.SuspensionQueries;
@@ -56,18 +56,18 @@ public class BrandNewsService {
     }
 
     /** The same news again within a week is not sent twice. */
-    public Optional<CareRefusal> send(NewsDraft draft) {
+    public Optional<AfterSalesRefusal> send(NewsDraft draft) {
         if (draft.title().isBlank()
                 || draft.title().length() > TITLE_CHARACTERS_MAX
                 || draft.text().isBlank()
                 || draft.text().length() > TEXT_CHARACTERS_MAX) {
-            return Optional.of(CareRefusal.NEWS_WORDS);
+            return Optional.of(AfterSalesRefusal.NEWS_WORDS);
         }
         return unitOfWork.inTransaction(
-                () -> suspensionQueries.isInForce() ? Optional.of(CareRefusal.SUSPENDED) : queue(draft));
+                () -> suspensionQueries.isInForce() ? Optional.of(AfterSalesRefusal.SUSPENDED) : queue(draft));
     }
 
-    private Optional<CareRefusal> queue(NewsDraft draft) {
+    private Optional<AfterSalesRefusal> queue(NewsDraft draft) {
         String product = AsciiColumn.searchValue(draft.product().orElse("").strip());
         String language = draft.language().map(Language::stored).orElse("");
         List<String> content =
@@ -77,12 +77,12 @@ public class BrandNewsService {
         if (lately.contains(content)) {
             return Optional.empty();
         } else if (lately.size() >= NEWS_A_WEEK_MAX) {
-            return Optional.of(CareRefusal.NEWS_TOO_OFTEN);
+            return Optional.of(AfterSalesRefusal.NEWS_TOO_OFTEN);
         }
         List<OwnerMessageRepository.Target> audience =
                 ownerContactRepository.newsAudience(draft.product().map(typed -> product), draft.language());
         if (audience.isEmpty()) {
-            return Optional.of(CareRefusal.NO_AUDIENCE);
+            return Optional.of(AfterSalesRefusal.NO_AUDIENCE);
         }
         String id = unitOfWork.newId();
         brandNewsRepository.insert(id, content, audience, unitOfWork.now());

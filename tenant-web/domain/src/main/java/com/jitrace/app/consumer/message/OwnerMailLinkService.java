@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.message;
 
-import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.BatchOwnerRepository;
@@ -38,13 +38,13 @@ public class OwnerMailLinkService {
     }
 
     /** Gives the number of items concerned. */
-    public OwnerAnswer<Integer> answer(String token, MailChoice choice) {
+    public OwnerRequestResult<Integer> answer(String token, MailChoice choice) {
         Matcher parts = LINK.matcher(token);
         Optional<OrganisationId> brand =
                 parts.matches() ? batchOwnerRepository.owner(parts.group(1)) : Optional.empty();
         int items = brand.map(found -> databases.inTransaction(found, () -> apply(parts.group(2), choice)))
                 .orElse(0);
-        return items == 0 ? OwnerRefusal.MAIL_LINK.answer() : OwnerAnswer.of(items);
+        return items == 0 ? OwnerRefusal.MAIL_LINK.answer() : OwnerRequestResult.of(items);
     }
 
     private int apply(String token, MailChoice choice) {

@@ -50,7 +50,7 @@ class OwnerMailSender {
         add(Map.of(SecretTokens.sha256(contact.token() + item.now() / CONFIRMATION_EACH.toMillis()), letter));
     }
 
-    void send(List<WordedMessage> messages) {
+    void send(List<OwnerMessageText> messages) {
         add(messages.stream()
                 .collect(
                         Collectors.toMap(message -> message.due().id(), message -> message.asLetter(settings.site()))));

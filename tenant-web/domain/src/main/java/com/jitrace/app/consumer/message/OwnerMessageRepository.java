@@ -81,7 +81,7 @@ class OwnerMessageRepository {
     }
 
     /** Takes some due messages away from other web nodes for a while, and ends those that their owner no longer wants. */
-    List<DueMessage> take(long now) {
+    List<DueOwnerMessage> take(long now) {
         Set<Row> rows = new LinkedHashSet<>(due(now, Sql.of("ORDER BY due_at LIMIT ?", ROUND_ROWS_MAX)));
         if (rows.isEmpty()) {
             return List.of();
@@ -95,16 +95,16 @@ class OwnerMessageRepository {
         rows.addAll(due(now, Sql.of("AND contact_id IN (?)", contacts.keySet())));
         change(rows.stream().map(Row::id).toList(), Sql.of("due_at = ?", WorkKind.OWNER_MESSAGES.leaseEnd(now)));
 
-        Map<List<Object>, DueMessage> messages = new LinkedHashMap<>();
+        Map<List<Object>, DueOwnerMessage> messages = new LinkedHashMap<>();
         List<Long> unwanted = new ArrayList<>();
         for (Row row : rows) {
             OwnerContact contact = contacts.get(row.contact());
             if (contact == null || (row.topic().kind() == MessageTopic.Kind.NEWS && !contact.news())) {
                 unwanted.add(row.id());
             } else {
-                DueMessage message = messages.computeIfAbsent(
+                DueOwnerMessage message = messages.computeIfAbsent(
                         List.of(row.topic(), contact.recipient()),
-                        first -> new DueMessage(row.topic(), new ArrayList<>(), new ArrayList<>()));
+                        first -> new DueOwnerMessage(row.topic(), new ArrayList<>(), new ArrayList<>()));
                 message.rows().add(row.id());
                 message.contacts().add(contact);
             }
@@ -127,12 +127,12 @@ class OwnerMessageRepository {
                                 row.getLong("contact_id")));
     }
 
-    void end(List<DueMessage> messages, State state) {
+    void end(List<DueOwnerMessage> messages, State state) {
         change(rowsOf(messages), Sql.of("state = ?", state.name()));
     }
 
     /** A message pauses for as long as it has waited, so the pauses double. */
-    void tryLater(List<DueMessage> messages, long now) {
+    void tryLater(List<DueOwnerMessage> messages, long now) {
         change(
                 rowsOf(messages),
                 Sql.of(
@@ -144,7 +144,7 @@ class OwnerMessageRepository {
                         now - TRIED_FOR.toMillis()));
     }
 
-    private static List<Long> rowsOf(List<DueMessage> messages) {
+    private static List<Long> rowsOf(List<DueOwnerMessage> messages) {
         return messages.stream().flatMap(message -> message.rows().stream()).toList();
     }
 

@@ -3,7 +3,7 @@ package com.jitrace.app.consumer.message;
 import com.jitrace.app.consumer.push.PushResult;
 import com.jitrace.app.consumer.push.PushSender;
 import com.jitrace.app.organisation.background.BackgroundWork;
-import com.jitrace.app.organisation.background.NextTurn;
+import com.jitrace.app.organisation.background.NextWorkTurn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.background.WorkTurn;
@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 @ApplicationScoped
 public class OwnerMessageWorker implements BackgroundWork, ScheduledTask {
     private final Databases databases;
-    private final MessageWording wording;
+    private final OwnerMessageWording ownerMessageWording;
     private final PushSender push;
     private final OwnerMailSender ownerMailSender;
     private final Clock clock;
@@ -33,7 +33,7 @@ public class OwnerMessageWorker implements BackgroundWork, ScheduledTask {
     @Inject
     OwnerMessageWorker(
             Databases databases,
-            MessageWording wording,
+            OwnerMessageWording ownerMessageWording,
             PushSender push,
             OwnerMailSender ownerMailSender,
             Clock clock,
@@ -41,7 +41,7 @@ public class OwnerMessageWorker implements BackgroundWork, ScheduledTask {
             OwnerContactRepository ownerContactRepository,
             OwnerMessageRepository ownerMessageRepository) {
         this.databases = databases;
-        this.wording = wording;
+        this.ownerMessageWording = ownerMessageWording;
         this.push = push;
         this.ownerMailSender = ownerMailSender;
         this.clock = clock;
@@ -74,21 +74,21 @@ public class OwnerMessageWorker implements BackgroundWork, ScheduledTask {
     }
 
     @Override
-    public NextTurn takeTurn(WorkTurn turn) {
+    public NextWorkTurn takeTurn(WorkTurn turn) {
         OrganisationId brand = turn.organisation();
-        List<DueMessage> due = databases.inTransaction(brand, () -> ownerMessageRepository.take(clock.millis()));
-        List<WordedMessage> worded = wording.word(brand, due);
-        List<WordedMessage> letters = ownerMailSender.isOpen() ? by(OwnerContact.Medium.MAIL, worded) : List.of();
+        List<DueOwnerMessage> due = databases.inTransaction(brand, () -> ownerMessageRepository.take(clock.millis()));
+        List<OwnerMessageText> worded = ownerMessageWording.word(brand, due);
+        List<OwnerMessageText> letters = ownerMailSender.isOpen() ? by(OwnerContact.Medium.MAIL, worded) : List.of();
         if (!letters.isEmpty()) {
             ownerMailSender.send(letters);
         }
-        Map<PushResult, List<DueMessage>> pushed = push(by(OwnerContact.Medium.PUSH, worded));
+        Map<PushResult, List<DueOwnerMessage>> pushed = push(by(OwnerContact.Medium.PUSH, worded));
         boolean more = databases.inTransaction(brand, () -> {
             long now = clock.millis();
             // also those without words: a recall is missing for a while when the read model is rebuilt
             ownerMessageRepository.tryLater(due, now);
             ownerMessageRepository.end(
-                    letters.stream().map(WordedMessage::due).toList(), OwnerMessageRepository.State.MAILED);
+                    letters.stream().map(OwnerMessageText::due).toList(), OwnerMessageRepository.State.MAILED);
             ownerMessageRepository.end(
                     pushed.getOrDefault(PushResult.ACCEPTED, List.of()), OwnerMessageRepository.State.PUSHED);
             ownerMessageRepository.end(
@@ -96,19 +96,19 @@ public class OwnerMessageWorker implements BackgroundWork, ScheduledTask {
             eraseGone(pushed.getOrDefault(PushResult.GONE, List.of()));
             return ownerMessageRepository.firstDueAt() <= now;
         });
-        return NextTurn.atOnceIf(more);
+        return NextWorkTurn.atOnceIf(more);
     }
 
-    private Map<PushResult, List<DueMessage>> push(List<WordedMessage> messages) {
+    private Map<PushResult, List<DueOwnerMessage>> push(List<OwnerMessageText> messages) {
         List<PushResult> outcomes =
-                push.send(messages.stream().map(WordedMessage::asPush).toList());
+                push.send(messages.stream().map(OwnerMessageText::asPush).toList());
         return IntStream.range(0, messages.size())
                 .boxed()
                 .collect(Collectors.groupingBy(
                         outcomes::get, Collectors.mapping(i -> messages.get(i).due(), Collectors.toList())));
     }
 
-    private void eraseGone(List<DueMessage> gone) {
+    private void eraseGone(List<DueOwnerMessage> gone) {
         if (!gone.isEmpty()) {
             ownerMessageRepository.end(gone, OwnerMessageRepository.State.FAILED);
             ownerContactRepository.eraseRecipients(
@@ -116,7 +116,7 @@ public class OwnerMessageWorker implements BackgroundWork, ScheduledTask {
         }
     }
 
-    private static List<WordedMessage> by(OwnerContact.Medium medium, List<WordedMessage> messages) {
+    private static List<OwnerMessageText> by(OwnerContact.Medium medium, List<OwnerMessageText> messages) {
         return messages.stream()
                 .filter(message -> message.due().to().medium() == medium)
                 .toList();

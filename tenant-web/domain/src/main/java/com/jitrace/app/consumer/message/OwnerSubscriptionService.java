@@ -1,9 +1,9 @@
 package com.jitrace.app.consumer.message;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
-import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
 import com.jitrace.app.consumer.ownership.OwnerRequest;
+import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.push.PushAddress;
 import com.jitrace.app.consumer.push.PushSender;
 import com.jitrace.app.organisation.credential.SecretTokens;
@@ -43,12 +43,13 @@ public class OwnerSubscriptionService {
         this.ownerInboxRepository = ownerInboxRepository;
     }
 
-    public OwnerAnswer<MessageChoices> read(OwnableItem item, OwnerRequest request) {
+    public OwnerRequestResult<OwnerMessagePreferences> read(OwnableItem item, OwnerRequest request) {
         return item.askedBy("subscriptions", request, OwnerRequest.VALID_MAX).then(owner -> choices(item));
     }
 
     /** @param request its subject is a {@link PushAddress} */
-    public OwnerAnswer<MessageChoices> addPhone(OwnableItem item, OwnerRequest request, Language language) {
+    public OwnerRequestResult<OwnerMessagePreferences> addPhone(
+            OwnableItem item, OwnerRequest request, Language language) {
         return item.askedBy("push", request, OwnerRequest.VALID_MAX).then(owner -> {
             if (PushAddress.read(request.subject()).filter(push::allows).isEmpty()) {
                 return OwnerRefusal.PUSH_ADDRESS.answer();
@@ -64,7 +65,8 @@ public class OwnerSubscriptionService {
      * @param request its subject is the address, a space and a secret of the owner. Items with the same subject share one confirmation; without the
      *     secret, a stranger could use it too.
      */
-    public OwnerAnswer<MessageChoices> setMail(OwnableItem item, OwnerRequest request, Language language) {
+    public OwnerRequestResult<OwnerMessagePreferences> setMail(
+            OwnableItem item, OwnerRequest request, Language language) {
         return item.askedBy("mail", request, OwnerRequest.VALID_MAX).then(owner -> {
             String[] parts = request.subject().split(" ", 2);
             Optional<MailRecipient> to = MailRecipient.read(parts[0], language);
@@ -84,7 +86,7 @@ public class OwnerSubscriptionService {
     }
 
     /** @param request its subject is yes or no */
-    public OwnerAnswer<MessageChoices> chooseNews(OwnableItem item, OwnerRequest request) {
+    public OwnerRequestResult<OwnerMessagePreferences> chooseNews(OwnableItem item, OwnerRequest request) {
         return change(
                 item,
                 "news",
@@ -95,7 +97,7 @@ public class OwnerSubscriptionService {
     }
 
     /** @param request its subject is push, for all phones, or mail */
-    public OwnerAnswer<MessageChoices> erase(OwnableItem item, OwnerRequest request) {
+    public OwnerRequestResult<OwnerMessagePreferences> erase(OwnableItem item, OwnerRequest request) {
         return change(
                 item,
                 "unsubscribe",
@@ -106,7 +108,7 @@ public class OwnerSubscriptionService {
                         OwnerContact.Medium.valueOf(request.subject().toUpperCase(Locale.ROOT))));
     }
 
-    private OwnerAnswer<MessageChoices> change(
+    private OwnerRequestResult<OwnerMessagePreferences> change(
             OwnableItem item, String act, OwnerRequest request, Set<String> subjects, Runnable change) {
         if (!subjects.contains(request.subject())) {
             return OwnerRefusal.WORDS.answer();
@@ -130,14 +132,14 @@ public class OwnerSubscriptionService {
         });
     }
 
-    private OwnerAnswer<MessageChoices> choices(OwnableItem item) {
+    private OwnerRequestResult<OwnerMessagePreferences> choices(OwnableItem item) {
         return unitOfWork.readDatabaseOf(item.issued().brand(), () -> {
             List<OwnerContact> contacts = ownerContactRepository.ofItem(item.name());
             Optional<OwnerContact> mailbox = contacts.stream()
                     .filter(contact -> contact.medium() == OwnerContact.Medium.MAIL)
                     .findFirst();
 
-            return OwnerAnswer.of(new MessageChoices(
+            return OwnerRequestResult.of(new OwnerMessagePreferences(
                     contacts.stream()
                             .filter(contact -> contact.medium() == OwnerContact.Medium.PUSH)
                             .map(OwnerContact::recipient)

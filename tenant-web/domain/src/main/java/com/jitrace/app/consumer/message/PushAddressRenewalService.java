@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.message;
 
-import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.push.PushAddress;
 import com.jitrace.app.consumer.push.PushSender;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -40,14 +40,14 @@ public class PushAddressRenewalService {
      *
      * @param batches of the owner's items, which lead to their brands
      */
-    public OwnerAnswer<Integer> renew(List<String> batches, String earlier, String renewed) {
+    public OwnerRequestResult<Integer> renew(List<String> batches, String earlier, String renewed) {
         if (batches.size() > BATCHES_MAX || !batches.stream().allMatch(ref -> ref.matches("[0-9A-Z]{5}"))) {
             return OwnerRefusal.WORDS.answer();
         } else if (earlier.equals(renewed)
                 || PushAddress.read(renewed).filter(push::allows).isEmpty()) {
             return OwnerRefusal.PUSH_ADDRESS.answer();
         }
-        return OwnerAnswer.of(batches.stream()
+        return OwnerRequestResult.of(batches.stream()
                 .flatMap(ref -> batchOwnerRepository.owner(ref).stream())
                 .distinct()
                 .mapToInt(brand ->

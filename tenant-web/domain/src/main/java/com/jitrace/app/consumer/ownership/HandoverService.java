@@ -50,7 +50,7 @@ public class HandoverService {
      * @param request its subject is the invitation's public key, its end that of the invitation
      * @param presentSig the signature of the offer for a present, else ""
      */
-    public OwnerAnswer<ItemOwnership> invite(OwnableItem item, OwnerRequest request, String presentSig) {
+    public OwnerRequestResult<ItemOwnership> invite(OwnableItem item, OwnerRequest request, String presentSig) {
         // the chain lets a stolen item change hands, so that an insurer can take it over; buyers are spared that here
         if (item.isStolen()) {
             return OwnerRefusal.STOLEN.answer();
@@ -59,37 +59,37 @@ public class HandoverService {
         }
         return item.askedBy("offer", request, OPEN_MAX)
                 .then(owner -> presentSig.isEmpty()
-                        ? OwnerAnswer.of(owner)
+                        ? OwnerRequestResult.of(owner)
                         : item.signedByOwner(offered(item, request.subject(), request.notAfter()), presentSig))
                 .then(owner -> ownerActSubmitter.alone(
                         item,
                         () -> drop(item, owner).then(free -> {
                             ownerOfferRepository.insert(
                                     item.id(), item.sequence(), request.subject(), request.notAfter(), presentSig);
-                            return OwnerAnswer.of(owner);
+                            return OwnerRequestResult.of(owner);
                         })));
     }
 
     /** Ends an invitation that is not signed yet. A present ends only by the entry {@code withdraw}. */
-    public OwnerAnswer<ItemOwnership> cancel(OwnableItem item, OwnerRequest request) {
+    public OwnerRequestResult<ItemOwnership> cancel(OwnableItem item, OwnerRequest request) {
         return item.askedBy("cancel", request, OwnerRequest.VALID_MAX)
                 .then(owner -> ownerActSubmitter.alone(item, () -> drop(item, owner)));
     }
 
-    private OwnerAnswer<ItemOwnership> drop(OwnableItem item, ItemOwnership owner) {
+    private OwnerRequestResult<ItemOwnership> drop(OwnableItem item, ItemOwnership owner) {
         if (ownerOfferRepository.findOpen(item).filter(OpenOffer::isPresent).isPresent()) {
             return OwnerRefusal.PRESENT_OPEN.answer();
         }
         ownerOfferRepository.delete(item.id());
-        return OwnerAnswer.of(owner);
+        return OwnerRequestResult.of(owner);
     }
 
-    public OwnerAnswer<OpenOffer> find(OwnableItem item, String invite) {
+    public OwnerRequestResult<OpenOffer> find(OwnableItem item, String invite) {
         return ownerActSubmitter.read(item, () -> open(item, invite));
     }
 
     /** The first taker holds the place; a present is handed over at once. Gives the owner sequence after the hand-over. */
-    public OwnerAnswer<Long> accept(OwnableItem item, String invite, Acceptance taker) {
+    public OwnerRequestResult<Long> accept(OwnableItem item, String invite, Acceptance taker) {
         return ownerActSubmitter.alone(
                 item,
                 () -> open(item, invite).then(offer -> {
@@ -105,12 +105,12 @@ public class HandoverService {
                     }
                     return offer.isPresent()
                             ? transfer(item, offer, offer.sig(), taker)
-                            : OwnerAnswer.of(item.sequence() + 1);
+                            : OwnerRequestResult.of(item.sequence() + 1);
                 }));
     }
 
     /** The owner's last word, for the taker with this key. */
-    public OwnerAnswer<Long> handOver(OwnableItem item, String invite, String takerKey, String sig) {
+    public OwnerRequestResult<Long> handOver(OwnableItem item, String invite, String takerKey, String sig) {
         return ownerActSubmitter.alone(
                 item,
                 () -> open(item, invite)
@@ -121,7 +121,7 @@ public class HandoverService {
                                                 .then(owner -> transfer(item, offer, sig, offer.taker()))));
     }
 
-    private OwnerAnswer<Long> transfer(OwnableItem item, OpenOffer offer, String sig, Acceptance taker) {
+    private OwnerRequestResult<Long> transfer(OwnableItem item, OpenOffer offer, String sig, Acceptance taker) {
         return ownerActSubmitter
                 .carry(
                         item,
@@ -133,7 +133,7 @@ public class HandoverService {
                 .then(sequence -> {
                     // the former owner could not erase their words any more
                     ownerLinkRepository.endAll(item);
-                    return OwnerAnswer.of(sequence);
+                    return OwnerRequestResult.of(sequence);
                 });
     }
 
@@ -153,11 +153,11 @@ public class HandoverService {
         return Tag.OFFER.before(Transfer.Offer.signed(item.chain(), invite, item.name(), notAfter, item.sequence()));
     }
 
-    private OwnerAnswer<OpenOffer> open(OwnableItem item, String invite) {
+    private OwnerRequestResult<OpenOffer> open(OwnableItem item, String invite) {
         return ownerOfferRepository
                 .findOpen(item)
                 .filter(offer -> offer.invite().equals(invite))
-                .map(OwnerAnswer::of)
+                .map(OwnerRequestResult::of)
                 .orElseGet(OwnerRefusal.OFFER_ENDED::answer);
     }
 }

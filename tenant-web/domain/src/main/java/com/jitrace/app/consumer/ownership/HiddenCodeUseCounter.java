@@ -24,7 +24,7 @@ public class HiddenCodeUseCounter {
         if (!visit.person() || !CodeLookup.looksLikeHiddenCode(typed)) {
             return;
         }
-        if (itemClaimService.checkHiddenCode(item, typed) instanceof OwnerAnswer.Refused) {
+        if (itemClaimService.checkHiddenCode(item, typed) instanceof OwnerRequestResult.Refused) {
             checkCountWorker.count(item.checked(), visit, CheckIncrement.HiddenCode.WRONG);
         } else if (item.verdict()
                 .owner()

@@ -1,10 +1,10 @@
 package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
-import com.jitrace.app.consumer.scananalysis.ItemWay;
+import com.jitrace.app.consumer.scananalysis.ItemExpectedLocation;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictState;
-import com.jitrace.app.goods.arrival.ArrivalQueries;
+import com.jitrace.app.goods.arrival.DeliveryStateQueries;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.sync.document.CommitmentFactory;
@@ -36,7 +36,7 @@ public class ItemClaimService {
     private final EventPublisher eventPublisher;
     private final ClaimRightRepository claimRightRepository;
     private final CheckHistoryRepository checkHistoryRepository;
-    private final ArrivalQueries.Factory arrivalQueriesFactory;
+    private final DeliveryStateQueries.Factory arrivalQueriesFactory;
 
     @Inject
     ItemClaimService(
@@ -46,7 +46,7 @@ public class ItemClaimService {
             EventPublisher eventPublisher,
             ClaimRightRepository claimRightRepository,
             CheckHistoryRepository checkHistoryRepository,
-            ArrivalQueries.Factory arrivalQueriesFactory) {
+            DeliveryStateQueries.Factory arrivalQueriesFactory) {
         this.ownerActSubmitter = ownerActSubmitter;
         this.codes = codes;
         this.commitmentFactory = commitmentFactory;
@@ -70,9 +70,9 @@ public class ItemClaimService {
     }
 
     /** Changes nothing; the caller limits wrong attempts. */
-    public OwnerAnswer<OwnableItem> checkHiddenCode(OwnableItem item, String typed) {
+    public OwnerRequestResult<OwnableItem> checkHiddenCode(OwnableItem item, String typed) {
         return ownerActSubmitter.read(item, () -> codes.isHiddenCode(item.issued(), typed))
-                ? OwnerAnswer.of(item)
+                ? OwnerRequestResult.of(item)
                 : OwnerRefusal.HIDDEN_CODE.answer();
     }
 
@@ -82,10 +82,10 @@ public class ItemClaimService {
      * @param secret the hidden code or a receipt code; not needed by a key that the brand has accepted
      * @param purchase needed and used only if no shop recorded the sale
      */
-    public OwnerAnswer<Long> claim(
-            OwnableItem item, String secret, String key, String sig, Optional<Purchase> purchase) {
+    public OwnerRequestResult<Long> claim(
+            OwnableItem item, String secret, String key, String sig, Optional<PurchaseDetails> purchase) {
         if (item.verdict().owner().filter(owner -> owner.key().equals(key)).isPresent()) {
-            return OwnerAnswer.of(item.sequence());
+            return OwnerRequestResult.of(item.sequence());
         }
         boolean sold = item.verdict().standing().status().equals(ItemState.SOLD);
         Optional<OwnerRefusal> obstacle = obstacle(item.verdict())
@@ -101,7 +101,7 @@ public class ItemClaimService {
             return OwnerRefusal.SIGNATURE.answer();
         }
         Claim claim = new Claim(item.name(), Optional.empty(), key, sig);
-        Optional<Purchase> buyersWord = purchase.filter(said -> !sold);
+        Optional<PurchaseDetails> buyersWord = purchase.filter(said -> !sold);
         return ownerActSubmitter.alone(
                 item,
                 () -> refusal(item, secret, key, buyersWord)
@@ -115,7 +115,8 @@ public class ItemClaimService {
     }
 
     /** A registration that contradicts the record stays off the chain, so that the item on record can still be shipped and sold. */
-    private Optional<OwnerRefusal> refusal(OwnableItem item, String secret, String key, Optional<Purchase> buyersWord) {
+    private Optional<OwnerRefusal> refusal(
+            OwnableItem item, String secret, String key, Optional<PurchaseDetails> buyersWord) {
         if (claimRightRepository.isGranted(item, key) || claimRightRepository.isReceipt(item, secret)) {
             return Optional.empty();
         } else if (RECEIPT_CODE.matcher(secret).matches()) {
@@ -154,7 +155,7 @@ public class ItemClaimService {
     }
 
     /** A brand without markets, or a partner that records nothing, may have sent the item anywhere. Distance then only alerts the brand. */
-    private boolean isPlaceKnown(ItemWay way) {
+    private boolean isPlaceKnown(ItemExpectedLocation way) {
         return !way.territory().isEmpty()
                 && arrivalQueriesFactory.silentAmong(List.of(way.holder())).isEmpty();
     }
@@ -162,7 +163,7 @@ public class ItemClaimService {
     /** Alerts the brand if this is the hidden code of an item that it has not released. */
     public void noteIfUnreleased(OwnableItem item, String typed) {
         if (item.verdict().state() == VerdictState.NOT_RELEASED
-                && checkHiddenCode(item, typed) instanceof OwnerAnswer.Granted) {
+                && checkHiddenCode(item, typed) instanceof OwnerRequestResult.Granted) {
             ownerActSubmitter.alone(item, () -> {
                 claimRightRepository.noteCodeKnown(item);
                 eventPublisher.publish(new RegisteredUnreleased(
@@ -175,7 +176,7 @@ public class ItemClaimService {
     }
 
     /** A claim has no place. An observation in the same batch has one, and each released validator accepts it. */
-    private Observe observed(OwnableItem item, Purchase purchase) {
+    private Observe observed(OwnableItem item, PurchaseDetails purchase) {
         String opening = commitmentFactory.createCommitment(CanonicalJson.EMPTY
                 .with("city", purchase.publicCity().orElseThrow())
                 .with("day", purchase.day().toString()));

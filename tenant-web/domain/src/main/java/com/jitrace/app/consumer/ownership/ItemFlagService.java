@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.ownership;
 
-import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.chain.entry.OwnersWord;
 import com.jitrace.chain.merkle.Tag;
@@ -11,16 +11,16 @@ import jakarta.inject.Inject;
 @ApplicationScoped
 public class ItemFlagService {
     private final OwnerActSubmitter ownerActSubmitter;
-    private final ChainRules rules;
+    private final ChainRulesVersion rules;
 
     @Inject
-    ItemFlagService(OwnerActSubmitter ownerActSubmitter, ChainRules rules) {
+    ItemFlagService(OwnerActSubmitter ownerActSubmitter, ChainRulesVersion rules) {
         this.rules = rules;
         this.ownerActSubmitter = ownerActSubmitter;
     }
 
     /** Gives the owner sequence that the item has once the word is final. */
-    public OwnerAnswer<Long> flag(OwnableItem item, OwnersWord.Kind kind, String sig) {
+    public OwnerRequestResult<Long> flag(OwnableItem item, OwnersWord.Kind kind, String sig) {
         return item.signedByOwner(
                         Tag.OWNER.before(OwnersWord.signed(item.chain(), kind, item.name(), item.sequence())), sig)
                 .then(owner -> fits(kind, owner)

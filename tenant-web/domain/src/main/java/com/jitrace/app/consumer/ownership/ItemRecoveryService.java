@@ -40,7 +40,7 @@ public class ItemRecoveryService {
     }
 
     /** Opens a case; one for the same key that was declined or stopped begins again. */
-    public OwnerAnswer<RecoveryCase.Stage> ask(OwnableItem item, String hiddenCode, String key, String words) {
+    public OwnerRequestResult<RecoveryCase.Stage> ask(OwnableItem item, String hiddenCode, String key, String words) {
         if (words.isBlank() || words.length() > WORDS_CHARACTERS_MAX) {
             return OwnerRefusal.WORDS.answer();
         } else if (!OwnableItem.isKey(key)) {
@@ -53,22 +53,22 @@ public class ItemRecoveryService {
                     Optional<RecoveryCase.Stage> running = stage(item, key)
                             .filter(stage ->
                                     stage != RecoveryCase.Stage.DECLINED && stage != RecoveryCase.Stage.STOPPED);
-                    return running.map(OwnerAnswer::of).orElseGet(() -> open(item, key, words));
+                    return running.map(OwnerRequestResult::of).orElseGet(() -> open(item, key, words));
                 }));
     }
 
-    private OwnerAnswer<RecoveryCase.Stage> open(OwnableItem item, String key, String words) {
+    private OwnerRequestResult<RecoveryCase.Stage> open(OwnableItem item, String key, String words) {
         if (ownerRecoveryRepository.countUndecidedOf(item.id()) >= OPEN_MAX) {
             return OwnerRefusal.TOO_OFTEN.answer();
         }
         ownerRecoveryRepository.open(idGenerator.next(), item, key, words.strip());
-        return OwnerAnswer.of(RecoveryCase.Stage.ASKED);
+        return OwnerRequestResult.of(RecoveryCase.Stage.ASKED);
     }
 
-    public OwnerAnswer<RecoveryCase.Stage> follow(OwnableItem item, String key) {
+    public OwnerRequestResult<RecoveryCase.Stage> follow(OwnableItem item, String key) {
         return ownerActSubmitter
                 .read(item, () -> stage(item, key))
-                .map(OwnerAnswer::of)
+                .map(OwnerRequestResult::of)
                 .orElseGet(OwnerRefusal.NOTHING_TO_DO::answer);
     }
 
@@ -87,7 +87,7 @@ public class ItemRecoveryService {
     }
 
     /** Gives the item to the announced key after the waiting time. */
-    public OwnerAnswer<Long> finish(OwnableItem item, String key, String sig) {
+    public OwnerRequestResult<Long> finish(OwnableItem item, String key, String sig) {
         if (item.verdict()
                 .owner()
                 .flatMap(ItemOwnership::recovery)

@@ -72,12 +72,12 @@ public record OwnableItem(Verdict verdict, IssuedItem issued, CheckedItem checke
                 .isPresent();
     }
 
-    OwnerAnswer<ItemOwnership> owner() {
-        return verdict.owner().map(OwnerAnswer::of).orElseGet(OwnerRefusal.NO_OWNER::answer);
+    OwnerRequestResult<ItemOwnership> owner() {
+        return verdict.owner().map(OwnerRequestResult::of).orElseGet(OwnerRefusal.NO_OWNER::answer);
     }
 
     /** The owner, if the request is the owner's, is for this act, and ends within the given time. */
-    public OwnerAnswer<ItemOwnership> askedBy(String act, OwnerRequest request, Duration validMax) {
+    public OwnerRequestResult<ItemOwnership> askedBy(String act, OwnerRequest request, Duration validMax) {
         if (!isTimely(request, validMax)) {
             return OwnerRefusal.TIME.answer();
         }
@@ -90,13 +90,13 @@ public record OwnableItem(Verdict verdict, IssuedItem issued, CheckedItem checke
     }
 
     /** The claim whose key has signed this request, whoever owns the item now. */
-    OwnerAnswer<ItemEvent> askedByBuyer(String act, OwnerRequest request) {
+    OwnerRequestResult<ItemEvent> askedByBuyer(String act, OwnerRequest request) {
         if (!isTimely(request, OwnerRequest.VALID_MAX)) {
             return OwnerRefusal.TIME.answer();
         }
         byte[] message = request.signed(act, chain, name(), "").getBytes(StandardCharsets.UTF_8);
         return ItemOwnership.lastClaim(verdict.events(), key -> isSigned(key, message, request.sig()))
-                .map(OwnerAnswer::of)
+                .map(OwnerRequestResult::of)
                 .orElseGet(OwnerRefusal.NOTHING_TO_DO::answer);
     }
 
@@ -104,9 +104,9 @@ public record OwnableItem(Verdict verdict, IssuedItem issued, CheckedItem checke
         return now() <= request.notAfter() && request.notAfter() <= now() + validMax.toMillis();
     }
 
-    OwnerAnswer<ItemOwnership> signedByOwner(byte[] message, String sig) {
+    OwnerRequestResult<ItemOwnership> signedByOwner(byte[] message, String sig) {
         return owner().then(owner ->
-                isSigned(owner.key(), message, sig) ? OwnerAnswer.of(owner) : OwnerRefusal.SIGNATURE.answer());
+                isSigned(owner.key(), message, sig) ? OwnerRequestResult.of(owner) : OwnerRefusal.SIGNATURE.answer());
     }
 
     public static boolean isKey(String key) {

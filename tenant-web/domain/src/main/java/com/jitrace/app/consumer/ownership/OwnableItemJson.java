@@ -64,7 +64,7 @@ public final class OwnableItemJson {
         if (!verdict.comparison().country().isEmpty()) {
             json.add("country", verdict.comparison().country());
         }
-        Purchase.firstDay(item).ifPresent(day -> json.add("firstDay", day.toString()));
+        PurchaseDetails.firstDay(item).ifPresent(day -> json.add("firstDay", day.toString()));
         verdict.owner().ifPresent(owner -> json.add("owner", VerdictJson.owner(owner)));
         verdict.owner()
                 .map(ItemOwnership::registration)

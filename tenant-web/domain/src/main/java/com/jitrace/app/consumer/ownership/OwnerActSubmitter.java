@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.ownership;
 
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.OutboxRepository;
@@ -59,28 +59,28 @@ public class OwnerActSubmitter {
     }
 
     /** Call it within {@link #alone}. Gives the owner sequence after the act; the same act again is answered like the first time. */
-    OwnerAnswer<Long> carry(OwnableItem item, Ownership act) {
+    OwnerRequestResult<Long> carry(OwnableItem item, Ownership act) {
         return carry(item, act, () -> List.of(act));
     }
 
     /** @param batch the act with the statements that become final together with it */
-    OwnerAnswer<Long> carry(OwnableItem item, Ownership act, Supplier<List<Statement>> batch) {
+    OwnerRequestResult<Long> carry(OwnableItem item, Ownership act, Supplier<List<Statement>> batch) {
         String digest = Hash.over(act.body().canonical()).hex();
         Optional<OwnerActRepository.LastAct> waiting = waiting(item);
         if (waiting.isPresent()) {
             return waiting.get().digest().equals(digest)
-                    ? OwnerAnswer.of(item.sequence() + 1)
+                    ? OwnerRequestResult.of(item.sequence() + 1)
                     : OwnerRefusal.ACT_WAITING.answer();
         } else if (LIMITED.contains(act.type()) && withinADay(item, act.type()) >= ACTS_A_DAY_MAX) {
             return OwnerRefusal.TOO_OFTEN.answer();
         }
         long id = outbox.addForOwner(item.issued().brand(), item.brandParty(), batch.get());
         ownerActRepository.setLastAct(item.sequence(), digest, id, item.id());
-        return OwnerAnswer.of(item.sequence() + 1);
+        return OwnerRequestResult.of(item.sequence() + 1);
     }
 
     /** Call it within {@link #alone}. Gives the row of the outbox with which the brand announces a new key or a step of a dispute. */
-    public long announce(OwnableItem item, SignedIn who, Ownership notice) {
+    public long announce(OwnableItem item, SignedInUser who, Ownership notice) {
         return outbox.add(item.issued().brand(), item.brandParty(), "ownership", who, List.of(notice));
     }
 

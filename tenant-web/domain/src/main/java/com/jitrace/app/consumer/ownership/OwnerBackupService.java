@@ -31,20 +31,20 @@ public class OwnerBackupService {
 
     private final Databases databases;
     private final Clock clock;
-    private final OwnerShelfRepository ownerShelfRepository;
+    private final OwnerBackupRepository ownerBackupRepository;
 
     @Inject
-    OwnerBackupService(Databases databases, Clock clock, OwnerShelfRepository ownerShelfRepository) {
+    OwnerBackupService(Databases databases, Clock clock, OwnerBackupRepository ownerBackupRepository) {
         this.databases = databases;
         this.clock = clock;
-        this.ownerShelfRepository = ownerShelfRepository;
+        this.ownerBackupRepository = ownerBackupRepository;
     }
 
     public Optional<String> read(String name) {
         return databases.inControlTransaction(() -> {
-            Optional<String> content = ownerShelfRepository.find(hash(name));
+            Optional<String> content = ownerBackupRepository.find(hash(name));
             if (content.isPresent()) {
-                ownerShelfRepository.markUsed(hash(name), clock.millis(), clock.millis() - USE_NOTED_EACH.toMillis());
+                ownerBackupRepository.markUsed(hash(name), clock.millis(), clock.millis() - USE_NOTED_EACH.toMillis());
             }
             return content;
         });
@@ -63,16 +63,16 @@ public class OwnerBackupService {
                 LOG.warning("an owner's list was not stored: the quota of the table owner_shelf is used up");
                 return Outcome.FULL;
             }
-            ownerShelfRepository.storeOrDelete(hash(name), content, clock.millis());
+            ownerBackupRepository.storeOrDelete(hash(name), content, clock.millis());
             return Outcome.STORED;
         });
     }
 
     /** A list that does not grow always has room. */
     private boolean hasRoom(String hash, int characters) {
-        long growth = characters - ownerShelfRepository.sizeOfList(hash);
+        long growth = characters - ownerBackupRepository.sizeOfList(hash);
         return growth <= 0
-                || ownerShelfRepository.sizeOfShare(hash.substring(0, SHARE_DIGITS)) + growth <= SHARE_CHARACTERS_MAX;
+                || ownerBackupRepository.sizeOfShare(hash.substring(0, SHARE_DIGITS)) + growth <= SHARE_CHARACTERS_MAX;
     }
 
     static String hash(String name) {

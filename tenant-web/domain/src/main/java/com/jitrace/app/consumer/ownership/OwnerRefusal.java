@@ -36,7 +36,7 @@ public enum OwnerRefusal {
     HIDDEN_CODE_NEEDED,
     RULES_TOO_OLD;
 
-    public <T> OwnerAnswer<T> answer() {
-        return new OwnerAnswer.Refused<>(this);
+    public <T> OwnerRequestResult<T> answer() {
+        return new OwnerRequestResult.Refused<>(this);
     }
 }

@@ -29,7 +29,7 @@ public class OwnerTextEraser {
     }
 
     /** Gives the number of purchases concerned. */
-    public OwnerAnswer<Integer> erase(OwnableItem item, OwnerRequest request) {
+    public OwnerRequestResult<Integer> erase(OwnableItem item, OwnerRequest request) {
         if (request.subject().equals(PURCHASE)) {
             return item.askedByBuyer("erase", request)
                     .then(claim -> ownerActSubmitter.alone(item, () -> erasePurchases(item, claim.leafIndex())));
@@ -41,11 +41,11 @@ public class OwnerTextEraser {
                 }));
     }
 
-    private OwnerAnswer<Integer> erasePurchases(OwnableItem item, long beforeLeaf) {
+    private OwnerRequestResult<Integer> erasePurchases(OwnableItem item, long beforeLeaf) {
         List<ItemEvent> purchases = ItemOwnership.purchases(item.verdict().events()).stream()
                 .filter(event -> event.leafIndex() < beforeLeaf)
                 .toList();
         purchases.forEach(event -> commitmentOpeningRepository.erase(event.opening()));
-        return OwnerAnswer.of(purchases.size());
+        return OwnerRequestResult.of(purchases.size());
     }
 }

@@ -59,7 +59,7 @@ public class OwnershipProofService {
     }
 
     /** Opens a link and gives its number. */
-    public OwnerAnswer<String> show(OwnableItem item, OwnerRequest request) {
+    public OwnerRequestResult<String> show(OwnableItem item, OwnerRequest request) {
         if (request.subject().isBlank() || request.subject().length() > WORDS_CHARACTERS_MAX) {
             return OwnerRefusal.WORDS.answer();
         } else if (item.isStolen()) {
@@ -78,17 +78,17 @@ public class OwnershipProofService {
                         return OwnerRefusal.TOO_OFTEN.answer();
                     }
                     ownerLinkRepository.insert(number, item.id(), owner.since().entry(), request);
-                    return OwnerAnswer.of(number);
+                    return OwnerRequestResult.of(number);
                 }));
     }
 
     /** @param request its subject is the link's number */
-    public OwnerAnswer<ItemOwnership> end(OwnableItem item, OwnerRequest request) {
+    public OwnerRequestResult<ItemOwnership> end(OwnableItem item, OwnerRequest request) {
         return change(item, "end", request, () -> ownerLinkRepository.end(item.id(), request.subject()));
     }
 
     /** @param request its subject are the four digits that a reader asked for */
-    public OwnerAnswer<ItemOwnership> answer(OwnableItem item, OwnerRequest request) {
+    public OwnerRequestResult<ItemOwnership> answer(OwnableItem item, OwnerRequest request) {
         return request.subject().matches("[0-9]{4}")
                 ? change(
                         item,
@@ -98,11 +98,12 @@ public class OwnershipProofService {
                 : OwnerRefusal.WORDS.answer();
     }
 
-    private OwnerAnswer<ItemOwnership> change(OwnableItem item, String act, OwnerRequest request, Runnable change) {
+    private OwnerRequestResult<ItemOwnership> change(
+            OwnableItem item, String act, OwnerRequest request, Runnable change) {
         return item.askedBy(act, request, OwnerRequest.VALID_MAX)
                 .then(owner -> ownerActSubmitter.alone(item, () -> {
                     change.run();
-                    return OwnerAnswer.of(owner);
+                    return OwnerRequestResult.of(owner);
                 }));
     }
 

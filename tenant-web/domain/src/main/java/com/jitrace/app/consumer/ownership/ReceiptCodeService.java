@@ -56,7 +56,7 @@ public class ReceiptCodeService {
      *
      * @param hiddenCode needed only for an item that a partner took back without having sold it; otherwise ""
      */
-    public OwnerAnswer<ReceiptCode> issue(String scanned, String hiddenCode) {
+    public OwnerRequestResult<ReceiptCode> issue(String scanned, String hiddenCode) {
         return codeLookup
                 .read(unitOfWork.user().organisation(), scanned)
                 .flatMap(ownableItemFinder::findUpToDate)
@@ -84,7 +84,7 @@ public class ReceiptCodeService {
         return Optional.of(hiddenCode.isBlank() ? OwnerRefusal.HIDDEN_CODE_NEEDED : OwnerRefusal.HIDDEN_CODE);
     }
 
-    private OwnerAnswer<ReceiptCode> issueFor(OwnableItem item, String hiddenCode) {
+    private OwnerRequestResult<ReceiptCode> issueFor(OwnableItem item, String hiddenCode) {
         Optional<OwnerRefusal> obstacle =
                 ItemClaimService.obstacle(item.verdict()).or(() -> withoutProofOfPossession(item, hiddenCode));
         if (obstacle.isPresent()) {
@@ -94,7 +94,7 @@ public class ReceiptCodeService {
         Instant expires = Instant.ofEpochMilli(item.now()).plus(VALID_FOR);
         return ownerActSubmitter.alone(item, () -> {
             claimRightRepository.keepReceipt(item, secret, expires.toEpochMilli());
-            return OwnerAnswer.of(new ReceiptCode(
+            return OwnerRequestResult.of(new ReceiptCode(
                     new SecretText(base + "/m/#claim/" + item.verdict().code() + "/" + secret), expires));
         });
     }

@@ -3,7 +3,7 @@ package com.jitrace.app.consumer.ownership;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.LinkedAccountFinder;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -70,7 +70,7 @@ public class RecoveryDecisionService {
     }
 
     private Stream<CaseFile> files(Supplier<List<RecoveryCase>> cases) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         return who.has(Role.OPERATOR)
                 ? inactiveBrandFinder.withCases().stream()
                         .flatMap(brand -> files(brand, cases))
@@ -90,8 +90,8 @@ public class RecoveryDecisionService {
                                                 item, submission -> ownershipQueries.isOnItsWay(submission, item))))));
     }
 
-    public OwnerAnswer<RecoveryCase.Stage> decide(String id, boolean announce) {
-        SignedIn who = unitOfWork.user();
+    public OwnerRequestResult<RecoveryCase.Stage> decide(String id, boolean announce) {
+        SignedInUser who = unitOfWork.user();
         RequestOrigin.requireRecentFactor();
         Optional<CaseFile> file = files(() -> undecided(id).stream().toList()).findFirst();
         if (file.isEmpty()) {
@@ -118,10 +118,10 @@ public class RecoveryDecisionService {
                 return OwnerRefusal.NOTHING_TO_DO.answer();
             } else if (!announce) {
                 current.get().decline();
-                return OwnerAnswer.of(RecoveryCase.Stage.DECLINED);
+                return OwnerRequestResult.of(RecoveryCase.Stage.DECLINED);
             }
             current.get().announce(ownerActSubmitter.announce(item, who, notice));
-            return OwnerAnswer.of(RecoveryCase.Stage.ANNOUNCED);
+            return OwnerRequestResult.of(RecoveryCase.Stage.ANNOUNCED);
         });
     }
 
@@ -130,7 +130,7 @@ public class RecoveryDecisionService {
     }
 
     /** Notes the first operator's yes; true for that of another person. */
-    private boolean isSecond(SignedIn operator, OwnableItem item, String caseId) {
+    private boolean isSecond(SignedInUser operator, OwnableItem item, String caseId) {
         Optional<String> first = ownerActSubmitter.alone(
                 item, () -> undecided(caseId).map(open -> open.approveAs(operator.accountId())));
         return first.stream()

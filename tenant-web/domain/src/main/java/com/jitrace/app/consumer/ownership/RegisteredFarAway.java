@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
-import com.jitrace.app.consumer.scananalysis.ItemWay;
+import com.jitrace.app.consumer.scananalysis.ItemExpectedLocation;
 import com.jitrace.app.geo.ImplausibleTravel;
 import com.jitrace.app.organisation.event.DomainEvent;
 import java.util.Optional;
@@ -31,7 +31,7 @@ public record RegisteredFarAway(
 
     /** Empty for a purchase that needs no explanation: in the holder's territory or country, where a parcel may go, or near the record. */
     static Optional<RegisteredFarAway> of(CheckedItem item, long sequence, String place) {
-        ItemWay way = item.way();
+        ItemExpectedLocation way = item.way();
         double kilometres =
                 ImplausibleTravel.kilometres(way.lastRegion(), place).orElse(0.0);
         boolean far = !way.covers(place) && !way.isInCountryOf(place) && kilometres > ImplausibleTravel.REGIONS_KM;

@@ -2,17 +2,17 @@ package com.jitrace.app.consumer.page;
 
 import com.jitrace.app.consumer.campaign.VoucherOffer;
 import com.jitrace.app.consumer.verification.ShopQueries;
-import com.jitrace.app.goods.catalogue.BrandLook;
+import com.jitrace.app.goods.catalogue.BrandAppearance;
 import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import java.util.Optional;
 
 /** What a brand adds to the page of one item. */
 public record BrandContent(
-        BrandLook look,
+        BrandAppearance look,
         Optional<BrandPresentationService.Shown> words,
         ShopQueries.Shops shops,
         boolean hasHiddenCode,
         Optional<VoucherOffer> offer) {
     public static final BrandContent NONE =
-            new BrandContent(BrandLook.PLAIN, Optional.empty(), ShopQueries.Shops.NONE, false, Optional.empty());
+            new BrandContent(BrandAppearance.PLAIN, Optional.empty(), ShopQueries.Shops.NONE, false, Optional.empty());
 }

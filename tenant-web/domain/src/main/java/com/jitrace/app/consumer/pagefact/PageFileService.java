@@ -15,25 +15,25 @@ import java.util.Optional;
 public class PageFileService {
     private final Databases databases;
     private final EnabledPackCache enabledPackCache;
-    private final PageFactQueries pageFactQueries;
+    private final PublishedItemFactQueries publishedItemFactQueries;
     private final MediaFileQueries mediaFileQueries;
 
     @Inject
     PageFileService(
             Databases databases,
             EnabledPackCache enabledPackCache,
-            PageFactQueries pageFactQueries,
+            PublishedItemFactQueries publishedItemFactQueries,
             MediaFileQueries mediaFileQueries) {
         this.databases = databases;
         this.enabledPackCache = enabledPackCache;
-        this.pageFactQueries = pageFactQueries;
+        this.publishedItemFactQueries = publishedItemFactQueries;
         this.mediaFileQueries = mediaFileQueries;
     }
 
     public Optional<MediaFile> find(OrganisationId brand, String ref, int index, String hash) {
         return databases.readOnly(
                 brand,
-                () -> pageFactQueries.of(enabledPackCache.of().own(), ref, index).stream()
+                () -> publishedItemFactQueries.of(enabledPackCache.of().own(), ref, index).stream()
                         .filter(fact -> fact.file().isPresent() && fact.value().equals(hash))
                         .findFirst()
                         .map(fact -> mediaFileQueries.findAll(List.of(hash)).get(hash)));

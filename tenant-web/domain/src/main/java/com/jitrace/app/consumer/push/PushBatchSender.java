@@ -1,10 +1,10 @@
 package com.jitrace.app.consumer.push;
 
-import com.jitrace.app.outbound.OutboundAnswer;
 import com.jitrace.app.outbound.OutboundConnections;
 import com.jitrace.app.outbound.OutboundException;
 import com.jitrace.app.outbound.OutboundGuard;
 import com.jitrace.app.outbound.OutboundRequest;
+import com.jitrace.app.outbound.OutboundResponse;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -68,7 +68,7 @@ final class PushBatchSender {
 
     private PushResult send(OutboundConnections connections, String service, OutboundRequest request) {
         try {
-            OutboundAnswer answer = connections.sendForExcerpt(request);
+            OutboundResponse answer = connections.sendForExcerpt(request);
             failuresInARow.remove(service);
             PushResult outcome = PushResult.of(answer);
             if (outcome == PushResult.REFUSED || outcome == PushResult.TRY_LATER) {

@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.push;
 
-import com.jitrace.app.outbound.OutboundAnswer;
+import com.jitrace.app.outbound.OutboundResponse;
 
 /** What became of a push message. */
 public enum PushResult {
@@ -11,7 +11,7 @@ public enum PushResult {
     REFUSED,
     TRY_LATER;
 
-    static PushResult of(OutboundAnswer answer) {
+    static PushResult of(OutboundResponse answer) {
         return switch (answer.status()) {
             case 404, 410 -> GONE;
             case 400, 413 -> REFUSED;

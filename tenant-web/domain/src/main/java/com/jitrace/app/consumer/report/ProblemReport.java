@@ -51,7 +51,7 @@ public class ProblemReport {
     @SuppressWarnings("NullAway.Init")
     protected ProblemReport() {}
 
-    ProblemReport(Names names, Subject subject, ReportWords words, long now) {
+    ProblemReport(Names names, Subject subject, ReportDescription words, long now) {
         this.id = names.id();
         this.tokenHash = names.tokenHash();
         this.reference = names.reference();
@@ -158,8 +158,8 @@ public class ProblemReport {
         return new Subject(gtin, serial, seen);
     }
 
-    public ReportWords words() {
-        return new ReportWords(kind, details, shop, region, city);
+    public ReportDescription words() {
+        return new ReportDescription(kind, details, shop, region, city);
     }
 
     /** How to contact the consumer, or "". */

@@ -108,11 +108,11 @@ public class ProblemReportRepository {
                 .uniqueResult();
     }
 
-    public ReportFile fileOf(ProblemReport report) {
-        return new ReportFile(
+    public ReportWithAttachments fileOf(ProblemReport report) {
+        return new ReportWithAttachments(
                 report,
-                Optional.ofNullable(session.find(ReportAnswer.class, report.id()))
-                        .map(ReportAnswer::answered),
+                Optional.ofNullable(session.find(ReportVerdictSnapshot.class, report.id()))
+                        .map(ReportVerdictSnapshot::answered),
                 session.createQuery("from ReportPhoto p where p.reportId = :id order by p.id", ReportPhoto.class)
                         .setParameter("id", report.id())
                         .list());
@@ -209,7 +209,7 @@ public class ProblemReportRepository {
         session.persist(problemReport);
     }
 
-    void insert(ReportAnswer reportAnswer) {
+    void insert(ReportVerdictSnapshot reportAnswer) {
         session.persist(reportAnswer);
     }
 

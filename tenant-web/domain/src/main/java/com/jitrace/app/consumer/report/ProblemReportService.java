@@ -88,7 +88,7 @@ public class ProblemReportService {
      * @param answered the verdict that the consumer saw
      */
     public Outcome report(
-            ProblemReport.Subject subject, ReportWords words, List<byte[]> uploads, ReportedVerdict answered) {
+            ProblemReport.Subject subject, ReportDescription words, List<byte[]> uploads, ReportedVerdict answered) {
         List<String> faults = new ArrayList<>(words.faults(uploads.size()));
         if (uploads.size() > PHOTOS_MAX) {
             faults.add("report.photos-many");
@@ -133,7 +133,7 @@ public class ProblemReportService {
                                 .isEmpty()
                         || report(
                                         subject,
-                                        new ReportWords(ReportKind.FOREIGN_LINK, host, "", "", ""),
+                                        new ReportDescription(ReportKind.FOREIGN_LINK, host, "", "", ""),
                                         List.of(),
                                         answered)
                                 instanceof Reported)
@@ -159,7 +159,7 @@ public class ProblemReportService {
         report.takeUp(hasRoom ? bytes : 0);
         problemReportRepository.insert(report);
         if (hasRoom) {
-            problemReportRepository.insert(new ReportAnswer(report.id(), answered));
+            problemReportRepository.insert(new ReportVerdictSnapshot(report.id(), answered));
         }
         photos.forEach(photo -> problemReportRepository.insert(
                 new ReportPhoto(report.id(), Hash.over(photo.jpeg()).hex(), photo.jpeg())));
@@ -175,7 +175,7 @@ public class ProblemReportService {
     }
 
     /** The same with its photos and the verdict of that time. */
-    public Optional<ReportFile> file(ProblemReport.Subject subject, String token) {
+    public Optional<ReportWithAttachments> file(ProblemReport.Subject subject, String token) {
         return keeper(subject, token)
                 .flatMap(id -> unitOfWork.inDatabaseOf(
                         id,

@@ -4,7 +4,7 @@ import com.jitrace.app.consumer.verification.CityText;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.geo.TypedPlace;
+import com.jitrace.app.geo.UnresolvedPlaceInput;
 import java.util.Optional;
 
 /**
@@ -15,13 +15,13 @@ import java.util.Optional;
 public record ReportedPlace(CheckLocation location, String city) {
     /** Empty if a region is typed and not understood. An unknown city is kept as a text. */
     public static Optional<ReportedPlace> read(String region, String city) {
-        Optional<String> area = new TypedPlace(region, "")
+        Optional<String> area = new UnresolvedPlaceInput(region, "")
                 .area()
                 .filter(named -> !named.equals(AreaHierarchy.country(named)))
                 .map(named -> AdministrativeDivisions.of(AreaHierarchy.region(named), city)
                         .orElse(named))
-                .or(() -> new TypedPlace(region, city).area())
-                .or(() -> new TypedPlace(region, "").area());
+                .or(() -> new UnresolvedPlaceInput(region, city).area())
+                .or(() -> new UnresolvedPlaceInput(region, "").area());
         if (area.isEmpty() && !region.isBlank()) {
             return Optional.empty();
         }

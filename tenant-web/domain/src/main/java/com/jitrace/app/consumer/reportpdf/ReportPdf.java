@@ -1,9 +1,9 @@
 package com.jitrace.app.consumer.reportpdf;
 
 import com.jitrace.app.consumer.report.ProblemReport;
-import com.jitrace.app.consumer.report.ReportFile;
+import com.jitrace.app.consumer.report.ReportDescription;
 import com.jitrace.app.consumer.report.ReportPhoto;
-import com.jitrace.app.consumer.report.ReportWords;
+import com.jitrace.app.consumer.report.ReportWithAttachments;
 import com.jitrace.app.consumer.report.ReportedVerdict;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.pdf.PdfAttachment;
@@ -32,21 +32,21 @@ final class ReportPdf {
             Map.of("FITS", PdfSymbol.TICK, "DIFFERS", PdfSymbol.CROSS, "NOT_CHECKED", PdfSymbol.DASH);
     private static final int SENTENCES = 4;
 
-    private final ReportFile file;
+    private final ReportWithAttachments file;
     private final ProblemReport report;
     private final ReportPdfRequest wanted;
     private final String chainId;
     private final Texts text;
-    private final Optional<GivenAnswer> answer;
+    private final Optional<StoredVerdictTexts> answer;
     private final Optional<VerdictBundle> bundle;
 
-    ReportPdf(ReportFile file, ReportPdfRequest wanted, String chainId) {
+    ReportPdf(ReportWithAttachments file, ReportPdfRequest wanted, String chainId) {
         this.file = file;
         this.report = file.report();
         this.wanted = wanted;
         this.chainId = chainId;
         this.text = Texts.in(wanted.language());
-        this.answer = file.answered().map(kept -> GivenAnswer.read(kept.words(), wanted.language()));
+        this.answer = file.answered().map(kept -> StoredVerdictTexts.read(kept.words(), wanted.language()));
         this.bundle = file.answered()
                 .map(ReportedVerdict::bundle)
                 .filter(bytes -> bytes.length > 0)
@@ -99,7 +99,7 @@ final class ReportPdf {
                     "paper.not-kept", text.say("verdict." + report.subject().seen() + ".label")));
             return;
         }
-        GivenAnswer given = answer.get();
+        StoredVerdictTexts given = answer.get();
         paper.answer(
                 PdfColour.valueOf(said("colour").toUpperCase(Locale.ROOT)),
                 said("label"),
@@ -112,8 +112,8 @@ final class ReportPdf {
         paper.gap();
         given.notes().forEach(paper::note);
         otherLanguage().ifPresent(read -> {
-            GivenAnswer original =
-                    GivenAnswer.read(file.answered().orElseThrow().words(), read);
+            StoredVerdictTexts original =
+                    StoredVerdictTexts.read(file.answered().orElseThrow().words(), read);
             paper.note(text.say(
                     "paper.read-in", read.ownName(), original.text("headline") + " " + original.text("advice")));
         });
@@ -127,7 +127,7 @@ final class ReportPdf {
     }
 
     private void reported(PdfDocument paper) {
-        ReportWords words = report.words();
+        ReportDescription words = report.words();
         paper.heading(text.say("paper.reported"));
         fact(paper, "report.when", MinuteFormat.of(report.reportedAt()));
         fact(paper, "report.about", text.say("report.kind." + words.kind()));

@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.reportpdf;
 
 import com.jitrace.app.consumer.report.ProblemReportService;
-import com.jitrace.app.consumer.report.ReportFile;
+import com.jitrace.app.consumer.report.ReportWithAttachments;
 import com.jitrace.app.consumer.verification.VerdictProofBuilder;
 import com.jitrace.app.limit.WorkSlots;
 import com.jitrace.app.pdf.PdfTimeoutException;
@@ -60,13 +60,13 @@ public class ReportPdfService {
     }
 
     public Outcome make(ReportPdfRequest wanted) {
-        Optional<ReportFile> file = problemReportService.file(wanted.subject(), wanted.token());
+        Optional<ReportWithAttachments> file = problemReportService.file(wanted.subject(), wanted.token());
         return file.isEmpty()
                 ? new NotThere()
                 : SLOTS.tryWork(() -> draw(file.get(), wanted)).orElseGet(Busy::new);
     }
 
-    private Outcome draw(ReportFile file, ReportPdfRequest wanted) {
+    private Outcome draw(ReportWithAttachments file, ReportPdfRequest wanted) {
         try {
             byte[] pdf = new ReportPdf(file, wanted, verdictProofBuilder.chainId()).draw(clock);
             return new Made(pdf, "jitrace-" + file.report().reference() + ".pdf");

@@ -59,7 +59,7 @@ public class VerdictCaptureService {
         byte[] bundle = VerdictBundle.of(gtin.orElse(""), verdictProofBuilder.genesis(), succession(), proved);
         return new Fixed(
                 verdict.state().name(),
-                new ReportedVerdict(language.tag(), GivenAnswer.toKeep(verdict, language), bundle));
+                new ReportedVerdict(language.tag(), StoredVerdictTexts.toKeep(verdict, language), bundle));
     }
 
     /** The proof, if the node can create one. A report is stored without it otherwise, and its PDF says so. */

@@ -17,12 +17,12 @@ public record CheckHistory(
         String firstCheck,
         SinceSale sinceSale,
         SuspicionScore score,
-        CodeMark mark,
+        CodeCopyMark mark,
         long markedAt,
         SourceContributions voices) {
     /** The history of an item without checks. */
     public static final CheckHistory NONE = new CheckHistory(
-            0, List.of(), "", new SinceSale(0, 0), SuspicionScore.ZERO, CodeMark.NONE, 0, SourceContributions.NONE);
+            0, List.of(), "", new SinceSale(0, 0), SuspicionScore.ZERO, CodeCopyMark.NONE, 0, SourceContributions.NONE);
 
     /** @param saleLeaf the log index of the sale that the checks followed; 0 = none, -1 = whichever sale is the present one */
     public record SinceSale(long saleLeaf, int checks) {}
@@ -77,13 +77,13 @@ public record CheckHistory(
     }
 
     /** Any mark but COPIED lifts a warning, so the score restarts. */
-    CheckHistory marked(CodeMark newMark, long now) {
+    CheckHistory marked(CodeCopyMark newMark, long now) {
         return new CheckHistory(
                 checks,
                 regions,
                 firstCheck,
                 sinceSale,
-                newMark == CodeMark.COPIED ? score : SuspicionScore.ZERO,
+                newMark == CodeCopyMark.COPIED ? score : SuspicionScore.ZERO,
                 newMark,
                 now,
                 voices);

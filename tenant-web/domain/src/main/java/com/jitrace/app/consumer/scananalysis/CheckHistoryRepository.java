@@ -60,7 +60,7 @@ public class CheckHistoryRepository {
     }
 
     /** Stores what the brand says about a code; the item's page follows at once. */
-    public void mark(String ref, int index, CodeMark mark, long now) {
+    public void mark(String ref, int index, CodeCopyMark mark, long now) {
         Map<Item, CheckHistory> histories = lock(List.of(new Item(ref, index)));
         histories.replaceAll((item, history) -> history.marked(mark, now));
         store(histories);
@@ -170,7 +170,7 @@ public class CheckHistoryRepository {
                 row.getString(row.getString("first_day").isEmpty() ? "first_month" : "first_day"),
                 new CheckHistory.SinceSale(row.getLong("sale_leaf"), row.getInt("checks_since_sale")),
                 score,
-                CodeMark.valueOf(row.getString("mark")),
+                CodeCopyMark.valueOf(row.getString("mark")),
                 row.getLong("marked_at"),
                 SourceContributions.parse(row.getString("source_hashes")));
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.scananalysis;
 
-import com.jitrace.app.goods.mark.GoodsMark;
+import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.key.DerivedKeys;
 import com.jitrace.app.organisation.key.Keyring;
@@ -23,7 +23,7 @@ public class CheckWriter {
     private final Keyring keyring;
     private final Clock clock;
     private final AlertThresholdRepository alertThresholdRepository;
-    private final CheckBatchRepository.Factory checkBatchRepositoryFactory;
+    private final CheckBulkWriteRepository.Factory checkBatchRepositoryFactory;
     private final CheckHistoryRepository checkHistoryRepository;
     private final SightingRepository.Factory sightingRepositoryFactory;
 
@@ -34,7 +34,7 @@ public class CheckWriter {
             Keyring keyring,
             Clock clock,
             AlertThresholdRepository alertThresholdRepository,
-            CheckBatchRepository.Factory checkBatchRepositoryFactory,
+            CheckBulkWriteRepository.Factory checkBatchRepositoryFactory,
             CheckHistoryRepository checkHistoryRepository,
             SightingRepository.Factory sightingRepositoryFactory) {
         this.keyring = keyring;
@@ -63,7 +63,7 @@ public class CheckWriter {
             DerivedKeys keys = keyring.derived(brand);
             Map<CheckHistoryRepository.Item, CheckHistory> histories =
                     checkHistoryRepository.lock(List.copyOf(byItem.keySet()));
-            CheckBatchRepository rows = checkBatchRepositoryFactory.create(clock.instant());
+            CheckBulkWriteRepository rows = checkBatchRepositoryFactory.create(clock.instant());
             byItem.forEach((item, ofItem) -> histories.put(
                     item, add(rows, Objects.requireNonNull(histories.get(item)), ofItem, thresholds, keys)));
             rows.store();
@@ -84,13 +84,13 @@ public class CheckWriter {
     }
 
     private CheckHistory add(
-            CheckBatchRepository rows,
+            CheckBulkWriteRepository rows,
             CheckHistory before,
             List<CountedCheck> checks,
             AlertThresholds thresholds,
             DerivedKeys keys) {
         CheckedItem item = checks.getFirst().item();
-        boolean watched = before.mark().isWatched() && item.way().mark() != GoodsMark.TESTER;
+        boolean watched = before.mark().isWatched() && item.way().mark() != GoodsMarkKind.TESTER;
         CheckHistory history = before;
         for (CountedCheck check : checks) {
             int sourceHash = check.source().hash(keys);

@@ -20,7 +20,7 @@ public record CheckedItem(
         String lot,
         String stage,
         long saleLeaf,
-        ItemWay way) {
+        ItemExpectedLocation way) {
     String name() {
         return ref + "/" + index;
     }
@@ -57,6 +57,8 @@ public record CheckedItem(
         } else if (way.partnerEnded()) {
             return CheckConcern.ENDED_PARTNER;
         }
-        return location.isEmpty() || way.fit(location) == ItemWay.Fit.INSIDE ? CheckConcern.NONE : CheckConcern.OUTSIDE;
+        return location.isEmpty() || way.fit(location) == ItemExpectedLocation.Fit.INSIDE
+                ? CheckConcern.NONE
+                : CheckConcern.OUTSIDE;
     }
 }

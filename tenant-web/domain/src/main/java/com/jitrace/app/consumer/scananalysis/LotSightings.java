@@ -27,7 +27,7 @@ public record LotSightings(
 
     private static final int GUESSED_ABROAD_ITEMS_FACTOR = 2;
 
-    /** Whether the places that consumers named show a diversion to other countries. Within a country, a {@link DestinationShare} shows it. */
+    /** Whether the places that consumers named show a diversion to other countries. Within a country, a {@link DestinationCheckShare} shows it. */
     public boolean isDiverted(AlertThresholds thresholds) {
         return reaches(namedAbroad, MARGIN_ABROAD, thresholds);
     }

@@ -19,7 +19,7 @@ public class ScannedItemQueries {
     }
 
     public static boolean areKept(LocalDate day, LocalDate today) {
-        return !day.isBefore(today.minusDays(CheckBatchRepository.KEPT_DAYS));
+        return !day.isBefore(today.minusDays(CheckBulkWriteRepository.KEPT_DAYS));
     }
 
     /**

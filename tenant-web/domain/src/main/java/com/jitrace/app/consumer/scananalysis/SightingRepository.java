@@ -103,7 +103,7 @@ public record SightingRepository(
     }
 
     public SightingRepository withoutDestinations(List<String> destinations) {
-        return and("NOT (?)", DestinationQueries.in(destinations));
+        return and("NOT (?)", DiversionDestinationQueries.in(destinations));
     }
 
     public SightingRepository withoutLot(PartnerLot lot) {
@@ -154,10 +154,10 @@ public record SightingRepository(
     }
 
     /** Like {@link #shareIn}, but each source has at most one item there. */
-    public CountryShare shareByVoicesIn(String country) {
-        CountryShare items = shareIn(country);
+    public CountryCheckShare shareByVoicesIn(String country) {
+        CountryCheckShare items = shareIn(country);
         int voices = and("abroad AND ? IN ('', LEFT(place, 2))", country).voices();
-        return new CountryShare(country, voices, items.checked() - items.items() + voices);
+        return new CountryCheckShare(country, voices, items.checked() - items.items() + voices);
     }
 
     /** The items outside the lot that has the most. */
@@ -184,13 +184,13 @@ public record SightingRepository(
     }
 
     /** @param country ISO 3166-1, or "" for any foreign one */
-    public CountryShare shareIn(String country) {
+    public CountryCheckShare shareIn(String country) {
         return Sql.of(
                         "SELECT COUNT(DISTINCT ref, IF(abroad AND ? IN ('', LEFT(place, 2)), item_index, NULL)) AS items, "
                                 + ITEMS + " AS checked FROM item_sighting WHERE ?",
                         country,
                         condition)
-                .list(session, row -> new CountryShare(country, row.getInt("items"), row.getInt("checked")))
+                .list(session, row -> new CountryCheckShare(country, row.getInt("items"), row.getInt("checked")))
                 .getFirst();
     }
 

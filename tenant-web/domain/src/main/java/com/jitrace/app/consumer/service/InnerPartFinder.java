@@ -12,9 +12,9 @@ import com.jitrace.app.supply.hold.BlockedContentFinder;
 import com.jitrace.app.supply.link.SupplyOriginService;
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -104,7 +104,7 @@ class InnerPartFinder {
                                 original.batch().brand(),
                                 () -> partQueries.inside(
                                         item.ref(),
-                                        new Run.Span(item.index(), item.index()),
+                                        new ItemStateRun.Span(item.index(), item.index()),
                                         original.batch().ref(),
                                         original.index()))
                         .isEmpty());
@@ -114,7 +114,7 @@ class InnerPartFinder {
         return databases
                 .readOnly(
                         item.brand(),
-                        () -> partQueries.codedContents(item.ref(), new Run.Span(item.index(), item.index())))
+                        () -> partQueries.codedContents(item.ref(), new ItemStateRun.Span(item.index(), item.index())))
                 .stream()
                 .flatMap(some -> IntStream.rangeClosed(some.first(), some.last())
                         .mapToObj(index -> new ItemName(some.ref(), index)))
@@ -155,7 +155,7 @@ class InnerPartFinder {
                                         .status())
                         && !blockedContentsFactory
                                 .create(readModelQueries)
-                                .own(spare.ref(), new Run.Span(spare.index(), spare.index()))
+                                .own(spare.ref(), new ItemStateRun.Span(spare.index(), spare.index()))
                                 .has(spare.index()));
     }
 }

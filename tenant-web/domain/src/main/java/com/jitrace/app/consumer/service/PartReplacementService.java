@@ -5,7 +5,7 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.assembly.PartSwapRecorder;
-import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -18,14 +18,14 @@ public class PartReplacementService {
     private final ServiceBookService serviceBookService;
     private final CodeLookup codeLookup;
     private final ReplacementService replacements;
-    private final ChainRules rules;
+    private final ChainRulesVersion rules;
 
     @Inject
     PartReplacementService(
             ServiceBookService serviceBookService,
             CodeLookup codeLookup,
             ReplacementService replacements,
-            ChainRules rules) {
+            ChainRulesVersion rules) {
         this.serviceBookService = serviceBookService;
         this.codeLookup = codeLookup;
         this.replacements = replacements;
@@ -37,7 +37,7 @@ public class PartReplacementService {
         Optional<ServiceBookService.OpenBook> book = serviceBookService.open(scanned);
         if (book.isEmpty() || !rules.haveBrandPowers()) {
             return new PartSwapRecorder.NotSwapped(
-                    "", book.isEmpty() ? CareRefusal.NOT_A_WORKSHOP.textKey() : ChainRules.TOO_OLD);
+                    "", book.isEmpty() ? AfterSalesRefusal.NOT_A_WORKSHOP.textKey() : ChainRulesVersion.TOO_OLD);
         }
         return withLabels(replacements.replace(book.get(), oldPart, newPart));
     }

@@ -5,7 +5,7 @@ import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RefusalRollbackException;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -13,8 +13,8 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.source.PartSourceReader;
-import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -87,7 +87,7 @@ public class ReplacementRecorder {
     /** In a transaction on the brand's database; throws {@link RefusalRollbackException} if the new label of an inner part was put in before. */
     void store(OwnableItem item, ServiceEntry entry, long submission, ServicePartRepository.ServicePart part) {
         if (!part.newLabel().isEmpty() && serviceParts.wasPutIn(part.newLabel())) {
-            throw new RefusalRollbackException(List.of(new Refusal("", "repair.new-used")));
+            throw new RefusalRollbackException(List.of(new MovementRefusal("", "repair.new-used")));
         }
         serviceBookService.insert(item, entry, submission);
         serviceParts.add(part);
@@ -100,8 +100,8 @@ public class ReplacementRecorder {
         for (ServicePartRepository.ServicePart part : unitOfWork.readDatabaseOf(
                 book.item().issued().brand(),
                 () -> serviceParts.ofItem(book.item().id()))) {
-            ItemNumbers.read(part.newItem())
-                    .ifPresent(item -> sources.read(item.ref(), new Run.Span(item.first(), item.last()))
+            ItemNumberRange.read(part.newItem())
+                    .ifPresent(item -> sources.read(item.ref(), new ItemStateRun.Span(item.first(), item.last()))
                             .forEach(source -> byEntry.put(part.entryId(), source)));
         }
         return byEntry;

@@ -4,7 +4,7 @@ import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnableItemFinder;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.EventPublisher;
@@ -83,7 +83,7 @@ public class ServiceBookService {
     private boolean showsPossession(OpenBook book, String scanned) {
         IssuedItem item = book.item().issued();
         return !codeLookup.isGuessable(item.ref())
-                || LabelText.code(scanned).equals(Optional.of(item.code()))
+                || ScannedLabelText.code(scanned).equals(Optional.of(item.code()))
                 || book.item()
                         .recordedSale()
                         .filter(sale -> sale.author().equals(book.party()))
@@ -107,10 +107,11 @@ public class ServiceBookService {
     }
 
     /** The same entry again changes nothing. */
-    public Optional<CareRefusal> write(String scanned, ServiceEntry.ServiceKind kind, LocalDate day, String words) {
+    public Optional<AfterSalesRefusal> write(
+            String scanned, ServiceEntry.ServiceKind kind, LocalDate day, String words) {
         Optional<OpenBook> book = open(scanned);
         if (book.isEmpty()) {
-            return Optional.of(CareRefusal.NOT_A_WORKSHOP);
+            return Optional.of(AfterSalesRefusal.NOT_A_WORKSHOP);
         }
         OwnableItem item = book.get().item();
         ServiceEntry entry = new ServiceEntry(
@@ -125,19 +126,19 @@ public class ServiceBookService {
     }
 
     /** Days may be one off, because the workshop's time zone is not that of the shop or of UTC. */
-    static Optional<CareRefusal> fault(OwnableItem item, ServiceEntry entry) {
+    static Optional<AfterSalesRefusal> fault(OwnableItem item, ServiceEntry entry) {
         Optional<LocalDate> sold = item.verdict().sale().map(sale -> LocalDate.parse(sale.day()));
         LocalDate today = LocalDate.ofInstant(Instant.ofEpochMilli(item.now()), ZoneOffset.UTC);
         if (item.isStolen()) {
-            return Optional.of(CareRefusal.STOLEN);
+            return Optional.of(AfterSalesRefusal.STOLEN);
         } else if (sold.isEmpty() && !isRecalledAtPartner(item)) {
-            return Optional.of(CareRefusal.NOT_SOLD);
+            return Optional.of(AfterSalesRefusal.NOT_SOLD);
         } else if (sold.filter(day -> entry.day().isBefore(day.minusDays(1))).isPresent()
                 || entry.day().isAfter(today.plusDays(1))) {
-            return Optional.of(CareRefusal.DAY);
+            return Optional.of(AfterSalesRefusal.DAY);
         }
         return entry.words().isEmpty() || entry.words().length() > WORDS_CHARACTERS_MAX
-                ? Optional.of(CareRefusal.WORDS)
+                ? Optional.of(AfterSalesRefusal.WORDS)
                 : Optional.empty();
     }
 
@@ -146,12 +147,12 @@ public class ServiceBookService {
         return item.verdict().recall().isPresent() && item.checked().way().withPartner();
     }
 
-    private Optional<CareRefusal> add(OwnableItem item, ServiceEntry entry) {
+    private Optional<AfterSalesRefusal> add(OwnableItem item, ServiceEntry entry) {
         List<Boolean> same = serviceEntryRepository.lockAndCompare(entry, item.id());
         if (same.contains(true)) {
             return Optional.empty();
         } else if (same.size() >= ENTRIES_MAX) {
-            return Optional.of(CareRefusal.BOOK_FULL);
+            return Optional.of(AfterSalesRefusal.BOOK_FULL);
         }
         insert(item, entry, 0);
         return Optional.empty();
@@ -164,16 +165,16 @@ public class ServiceBookService {
     }
 
     /** Erases the entry's words. That there was an entry stays visible, so that a repair cannot be hidden from a buyer. */
-    public Optional<CareRefusal> withdraw(String scanned, String id) {
+    public Optional<AfterSalesRefusal> withdraw(String scanned, String id) {
         Optional<OpenBook> opened = open(scanned);
         if (opened.isEmpty()) {
-            return Optional.of(CareRefusal.NOT_A_WORKSHOP);
+            return Optional.of(AfterSalesRefusal.NOT_A_WORKSHOP);
         }
         OpenBook book = opened.get();
         return unitOfWork.inDatabaseOf(book.item().issued().brand(), () -> {
             if (serviceEntryRepository.ofItem(book.item()).stream()
                     .noneMatch(entry -> entry.id().equals(id) && book.mayWithdraw(entry))) {
-                return Optional.of(CareRefusal.ENTRY);
+                return Optional.of(AfterSalesRefusal.ENTRY);
             }
             serviceEntryRepository.withdraw(id);
             return Optional.empty();

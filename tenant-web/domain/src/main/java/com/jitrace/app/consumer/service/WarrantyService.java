@@ -37,18 +37,18 @@ public class WarrantyService {
     }
 
     /** @param months 0 for none */
-    public Optional<CareRefusal> offer(String productId, int months, String terms) {
+    public Optional<AfterSalesRefusal> offer(String productId, int months, String terms) {
         if (months < 0 || months > MONTHS_MAX) {
-            return Optional.of(CareRefusal.MONTHS);
+            return Optional.of(AfterSalesRefusal.MONTHS);
         } else if (terms.length() > TERMS_CHARACTERS_MAX) {
-            return Optional.of(CareRefusal.TERMS);
+            return Optional.of(AfterSalesRefusal.TERMS);
         }
         return unitOfWork.inTransaction(() -> {
             Optional<Product> product = productRepository.find(AsciiColumn.searchValue(productId));
             if (product.isEmpty()) {
-                return Optional.of(CareRefusal.PRODUCT);
+                return Optional.of(AfterSalesRefusal.PRODUCT);
             } else if (Warranty.monthsOfPack(product.get().sheet()).isPresent()) {
-                return Optional.of(CareRefusal.SET_BY_PACK);
+                return Optional.of(AfterSalesRefusal.SET_BY_PACK);
             }
             warrantyRepository.insert(product.get().id(), months, terms.strip(), unitOfWork.now());
             return Optional.empty();

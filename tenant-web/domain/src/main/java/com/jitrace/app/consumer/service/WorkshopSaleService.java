@@ -3,7 +3,7 @@ package com.jitrace.app.consumer.service;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.movement.ReportedSaleService;
-import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.account.Allowed;
@@ -31,18 +31,18 @@ public class WorkshopSaleService {
     }
 
     /** Takes the place and the day from the customer. A workshop is not told who has the item according to the record. */
-    public Optional<CareRefusal> report(String scanned, PlaceInput where, LocalDate day) {
+    public Optional<AfterSalesRefusal> report(String scanned, PlaceInput where, LocalDate day) {
         Optional<ServiceBookService.OpenBook> found = serviceBookService.open(scanned);
         if (found.isEmpty()) {
-            return Optional.of(CareRefusal.NOT_A_WORKSHOP);
+            return Optional.of(AfterSalesRefusal.NOT_A_WORKSHOP);
         }
         OwnableItem item = found.get().item();
         if (item.verdict().sale().isPresent()) {
-            return Optional.of(CareRefusal.SOLD_ALREADY);
+            return Optional.of(AfterSalesRefusal.SOLD_ALREADY);
         } else if (item.checked().way().mark().isLoss()) {
-            return Optional.of(CareRefusal.STOLEN);
+            return Optional.of(AfterSalesRefusal.STOLEN);
         } else if (!isPossible(day, item, where)) {
-            return Optional.of(CareRefusal.SALE_DAY);
+            return Optional.of(AfterSalesRefusal.SALE_DAY);
         }
         String number = item.issued().ref() + " #" + (item.issued().index() + 1);
         String workshop = serviceBookService.workshopName(
@@ -64,9 +64,9 @@ public class WorkshopSaleService {
                         .isEmpty();
     }
 
-    private static CareRefusal refusal(RecordingResult.NotRecorded not) {
-        return not.refusals().getFirst().code().equals(BlockReason.SOLD.code())
-                ? CareRefusal.SOLD_ALREADY
-                : CareRefusal.SALE_NOT_REPORTABLE;
+    private static AfterSalesRefusal refusal(RecordingResult.NotRecorded not) {
+        return not.refusals().getFirst().code().equals(MovementBlockReason.SOLD.code())
+                ? AfterSalesRefusal.SOLD_ALREADY
+                : AfterSalesRefusal.SALE_NOT_REPORTABLE;
     }
 }

@@ -34,20 +34,20 @@ public class WorkshopService {
         return unitOfWork.inTransaction(() -> workshopRepository.choices(unitOfWork.now()));
     }
 
-    public Optional<CareRefusal> appoint(String party) {
+    public Optional<AfterSalesRefusal> appoint(String party) {
         return change(party, workshopRepository::appoint);
     }
 
     /** What the workshop has written stays. */
-    public Optional<CareRefusal> dismiss(String party) {
+    public Optional<AfterSalesRefusal> dismiss(String party) {
         return change(party, workshopRepository::dismiss);
     }
 
-    private Optional<CareRefusal> change(String party, Consumer<String> change) {
+    private Optional<AfterSalesRefusal> change(String party, Consumer<String> change) {
         return unitOfWork.inTransaction(() -> {
             List<String> known = partnershipRepository.matchingIds(party);
             known.forEach(change);
-            return known.isEmpty() ? Optional.of(CareRefusal.PARTNER) : Optional.empty();
+            return known.isEmpty() ? Optional.of(AfterSalesRefusal.PARTNER) : Optional.empty();
         });
     }
 }

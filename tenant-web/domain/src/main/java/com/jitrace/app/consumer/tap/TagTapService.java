@@ -3,8 +3,8 @@ package com.jitrace.app.consumer.tap;
 import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.nfc.SunMessage;
-import com.jitrace.app.goods.nfc.TagKeys;
+import com.jitrace.app.goods.nfc.NfcSunMessage;
+import com.jitrace.app.goods.nfc.NfcTagKeys;
 import com.jitrace.app.goods.nfc.TaggedItemLookup;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.key.Keyring;
@@ -46,15 +46,15 @@ public class TagTapService {
     /** The receipt; empty for a code without a tag. The counter is stored before it returns. */
     public Optional<String> redeem(Code code, String data, String mac, PageVisit visit) {
         return taggedItemLookup.locate(code).map(item -> {
-            TagKeys keys = taggedItemLookup.keys(item);
-            return TapReceipt.of(
+            NfcTagKeys keys = taggedItemLookup.keys(item);
+            return NfcTapReceipt.of(
                     store(item, keys, keys.open(data, mac), visit), keys, visit.userAgent(), clock.millis());
         });
     }
 
-    private TagTapStatus store(IssuedItem item, TagKeys keys, Optional<SunMessage> message, PageVisit visit) {
+    private TagTapStatus store(IssuedItem item, NfcTagKeys keys, Optional<NfcSunMessage> message, PageVisit visit) {
         return databases.inTransaction(item.brand(), () -> {
-            TapHistory history = new TapHistory(item, tagTapRepository.lock(item));
+            NfcTapHistory history = new NfcTapHistory(item, tagTapRepository.lock(item));
             long now = clock.millis();
             int sourceHash = visit.source().hash(keyring.derived(item.brand()));
             TagTapStatus tap = message.isPresent()
@@ -67,9 +67,9 @@ public class TagTapService {
     }
 
     /** So short that it leads back to no address. A program has none, because it passes on the taps of many people. */
-    private static int browserHash(TagKeys keys, SunMessage message, PageVisit visit) {
+    private static int browserHash(NfcTagKeys keys, NfcSunMessage message, PageVisit visit) {
         if (!visit.person()) {
-            return TapHistory.NO_BROWSER;
+            return NfcTapHistory.NO_BROWSER;
         }
         String seal = keys.seal("browser " + message.counter() + " " + visit.address() + " " + visit.userAgent());
         return 1 + HexFormat.fromHexDigits(seal, 0, BROWSER_HASH_DIGITS);
@@ -87,6 +87,6 @@ public class TagTapService {
         return Optional.of(
                 receipt.isEmpty()
                         ? new TagTapStatus(TagTapStatus.Result.NONE, 0)
-                        : TapReceipt.read(receipt, taggedItemLookup.keys(item), userAgent, clock.millis()));
+                        : NfcTapReceipt.read(receipt, taggedItemLookup.keys(item), userAgent, clock.millis()));
     }
 }

@@ -1,14 +1,14 @@
 package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.channel.alert.AlertRepository;
-import com.jitrace.app.goods.arrival.ArrivalQueries;
+import com.jitrace.app.goods.arrival.DeliveryStateQueries;
 import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
@@ -35,12 +35,12 @@ class BatchFactsReader {
             "product",
             CertificationQueries.PRODUCTS_TABLE,
             CertificationQueries.BATCHES_TABLE);
-    private static final QueryCache.Query<BatchFlags> FLAGS = new QueryCache.Query<>(Stream.of(
+    private static final QueryCache.Query<BatchWarningFlags> FLAGS = new QueryCache.Query<>(Stream.of(
                     List.of(
                             "delivery_report",
                             "site",
                             BrandPresentationService.SETTINGS_TABLE,
-                            ArrivalQueries.CONFIRMATIONS),
+                            DeliveryStateQueries.CONFIRMATIONS),
                     GoodsMarkRepository.TABLES,
                     SupplyLinkQueries.TABLES,
                     AlertRepository.TABLES)
@@ -61,13 +61,13 @@ class BatchFactsReader {
             Optional<String> certifiedSheet,
             Optional<Long> issueLeaf) {}
 
-    record LotFacts(String label, LotDays days) {}
+    record LotFacts(String label, LotDates days) {}
 
     private final ProductCatalogue productCatalogue;
     private final ReadModelQueries readModelQueries;
     private final CommitmentFactory commitmentFactory;
     private final QueryCache cache;
-    private final VerificationQueries verificationQueries;
+    private final VerdictFactQueries verdictFactQueries;
     private final ProductRepository productRepository;
     private final LotRepository lotRepository;
     private final BatchQueries batchQueries;
@@ -78,7 +78,7 @@ class BatchFactsReader {
             ReadModelQueries readModelQueries,
             CommitmentFactory commitmentFactory,
             QueryCache cache,
-            VerificationQueries verificationQueries,
+            VerdictFactQueries verdictFactQueries,
             ProductRepository productRepository,
             LotRepository lotRepository,
             BatchQueries batchQueries) {
@@ -86,7 +86,7 @@ class BatchFactsReader {
         this.readModelQueries = readModelQueries;
         this.commitmentFactory = commitmentFactory;
         this.cache = cache;
-        this.verificationQueries = verificationQueries;
+        this.verdictFactQueries = verdictFactQueries;
         this.productRepository = productRepository;
         this.lotRepository = lotRepository;
         this.batchQueries = batchQueries;
@@ -106,15 +106,14 @@ class BatchFactsReader {
         });
     }
 
-    BatchFlags flags(IssuedItem item) {
-        return cache.get(
-                FLAGS, List.of(item.ref()), () -> verificationQueries.batchFlags(item.ref(), item.productId()));
+    BatchWarningFlags flags(IssuedItem item) {
+        return cache.get(FLAGS, List.of(item.ref()), () -> verdictFactQueries.batchFlags(item.ref(), item.productId()));
     }
 
     /** @param id "" for an item without a lot */
     LotFacts lot(String id) {
         if (id.isEmpty()) {
-            return new LotFacts("", LotDays.NONE);
+            return new LotFacts("", LotDates.NONE);
         }
         return cache.get(
                 LOT,
@@ -127,7 +126,7 @@ class BatchFactsReader {
                         lotRepository
                                 .findProductionLot(id)
                                 .map(ProductionLot::days)
-                                .orElse(LotDays.NONE)));
+                                .orElse(LotDates.NONE)));
     }
 
     Optional<ProductData> asDescribedAt(Product product, long time) {

@@ -2,12 +2,12 @@ package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
-import com.jitrace.app.consumer.scananalysis.ItemWay;
+import com.jitrace.app.consumer.scananalysis.ItemExpectedLocation;
 import com.jitrace.app.consumer.unsealing.SealStatus;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.supply.assembly.ShownPart;
+import com.jitrace.app.supply.assembly.PublicPartView;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -35,16 +35,16 @@ record ItemFacts(
         boolean retired,
         Optional<ProductData> sheet,
         List<Verdict.Step> journey,
-        List<ShownPart> inside,
+        List<PublicPartView> inside,
         Optional<Verdict.Sale> sale,
         Optional<Verdict.Recall> recall,
-        ItemWay way,
+        ItemExpectedLocation way,
         Set<String> markets,
         CheckHistory history,
         boolean doubted,
         String builtInto,
         boolean supplied,
-        ItemLabel label,
+        ExpectedLabelContent label,
         Verdict.Record record,
         SealStatus seal) {
     String status() {
@@ -60,7 +60,7 @@ record ItemFacts(
     }
 
     /** Whether one of the shown parts is in this condition. */
-    boolean isInside(ShownPart.Condition condition) {
+    boolean isInside(PublicPartView.Condition condition) {
         return inside.stream().anyMatch(part -> part.condition() == condition);
     }
 

@@ -7,11 +7,11 @@ import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.delivery.MissingGoodsQueries;
-import com.jitrace.app.goods.mark.GoodsMark;
+import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.supply.assembly.ShownPartQueries;
+import com.jitrace.app.supply.assembly.PublicPartQueries;
 import com.jitrace.app.sync.journey.JourneyCache;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.ProjectionProgress;
@@ -33,45 +33,45 @@ import java.util.Optional;
 class ItemFactsReader {
     private final BatchFactsReader batches;
     private final ReadModelQueries readModelQueries;
-    private final HolderQueries holders;
+    private final AuthorisedHolderQueries authorisedHolderQueries;
     private final ItemHistoryReader history;
-    private final FreshnessReader freshness;
-    private final VerificationQueries verificationQueries;
+    private final RecordFreshnessReader recordFreshnessReader;
+    private final VerdictFactQueries verdictFactQueries;
     private final ProductRepository productRepository;
     private final MissingGoodsQueries missingGoodsQueries;
     private final GoodsMarkRepository goodsMarkRepository;
     private final SupplyLinkQueries supplyLinkQueries;
-    private final ShownPartQueries shownPartQueries;
+    private final PublicPartQueries publicPartQueries;
 
     @Inject
     ItemFactsReader(
             BatchFactsReader batches,
             ReadModelQueries readModelQueries,
-            HolderQueries holders,
+            AuthorisedHolderQueries authorisedHolderQueries,
             ItemHistoryReader history,
-            FreshnessReader freshness,
-            VerificationQueries verificationQueries,
+            RecordFreshnessReader recordFreshnessReader,
+            VerdictFactQueries verdictFactQueries,
             ProductRepository productRepository,
             MissingGoodsQueries missingGoodsQueries,
             GoodsMarkRepository goodsMarkRepository,
             SupplyLinkQueries supplyLinkQueries,
-            ShownPartQueries shownPartQueries) {
+            PublicPartQueries publicPartQueries) {
         this.batches = batches;
         this.readModelQueries = readModelQueries;
-        this.holders = holders;
+        this.authorisedHolderQueries = authorisedHolderQueries;
         this.history = history;
-        this.freshness = freshness;
-        this.verificationQueries = verificationQueries;
+        this.recordFreshnessReader = recordFreshnessReader;
+        this.verdictFactQueries = verdictFactQueries;
         this.productRepository = productRepository;
         this.missingGoodsQueries = missingGoodsQueries;
         this.goodsMarkRepository = goodsMarkRepository;
         this.supplyLinkQueries = supplyLinkQueries;
-        this.shownPartQueries = shownPartQueries;
+        this.publicPartQueries = publicPartQueries;
     }
 
     /** Call it before the transaction that gathers begins. */
     ProjectionProgress.Progress progressOf(OrganisationId brand) {
-        return freshness.progressOf(brand);
+        return recordFreshnessReader.progressOf(brand);
     }
 
     /** The facts, and what a proof needs beside them. */
@@ -83,7 +83,7 @@ class ItemFactsReader {
 
     /** @param brandParty the brand's party on the chain */
     Gathered gather(IssuedItem item, String brandParty, ProjectionProgress.Progress progress, long now) {
-        List<Outbox.OnTheWay> pending = freshness.pending(item);
+        List<Outbox.OnTheWay> pending = recordFreshnessReader.pending(item);
         JourneyCache.ItemAtCursor recorded = history.recorded(item, progress);
         ReadModelQueries.StateAtCursor current = recorded.current();
         ItemState state = current.state();
@@ -94,15 +94,15 @@ class ItemFactsReader {
         ItemHistoryReader.Journey opened = history.journey(recorded.steps(), brandParty);
         List<Verdict.Step> journey = opened.steps();
         ProjectionProgress.Block asOf = progress.completeAt(cursor);
-        RightsCache.Rights inForce = holders.rightsAt(item.brand(), cursor);
+        RightsCache.Rights inForce = authorisedHolderQueries.rightsAt(item.brand(), cursor);
         SalesTerritoryFinder territories = new SalesTerritoryFinder(
                 brandParty, item.productId(), batch.sheet(), inForce.authorisations(), asOf.time());
-        BatchFlags flags = batches.flags(item);
-        WholeProduct whole = state.status().equals(ItemState.CONSUMED)
-                ? WholeProduct.around(
-                        verificationQueries, productRepository, goodsMarkRepository, readModelQueries, item)
-                : WholeProduct.NONE;
-        GoodsMark mark = whole.mark() == GoodsMark.NONE ? flags.mark(goodsMarkRepository, item) : whole.mark();
+        BatchWarningFlags flags = batches.flags(item);
+        OutermostAssembly whole = state.status().equals(ItemState.CONSUMED)
+                ? OutermostAssembly.around(
+                        verdictFactQueries, productRepository, goodsMarkRepository, readModelQueries, item)
+                : OutermostAssembly.NONE;
+        GoodsMarkKind mark = whole.mark() == GoodsMarkKind.NONE ? flags.mark(goodsMarkRepository, item) : whole.mark();
         ItemFacts facts = new ItemFacts(
                 state,
                 lot.label(),
@@ -110,7 +110,7 @@ class ItemFactsReader {
                 batch.sheet(),
                 journey,
                 product.filter(Product::showsParts)
-                        .map(shown -> shownPartQueries.in(item.productId(), item.ref(), item.index(), brandParty))
+                        .map(shown -> publicPartQueries.in(item.productId(), item.ref(), item.index(), brandParty))
                         .orElse(List.of()),
                 history.sale(journey, state.status()),
                 history.recall(item, product, lot.label(), current),
@@ -119,17 +119,17 @@ class ItemFactsReader {
                         journey,
                         flags.isMissing(missingGoodsQueries, item, state),
                         mark,
-                        holders.of(territories, item.ref(), state, flags)),
+                        authorisedHolderQueries.of(territories, item.ref(), state, flags)),
                 territories.markets(flags.homes()),
                 history.checks(item, now),
-                verificationQueries.isDoubted(flags, item),
+                verdictFactQueries.isDoubted(flags, item),
                 whole.name(),
                 flags.isSupplied(supplyLinkQueries, item, state),
-                new ItemLabel(
+                new ExpectedLabelContent(
                         lot.days(),
                         asReleased(product, journey),
                         TimeZones.day(now, state.region().isEmpty() ? state.place() : state.region())),
-                freshness.of(verificationQueries.waiting(item, state, pending), asOf, now),
+                recordFreshnessReader.of(verdictFactQueries.waiting(item, state, pending), asOf, now),
                 product.filter(Product::recordsUnsealing)
                         .map(any -> history.seal(item, journey))
                         .orElse(SealStatus.UNWATCHED));

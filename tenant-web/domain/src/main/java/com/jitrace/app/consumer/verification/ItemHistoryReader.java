@@ -4,8 +4,8 @@ import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import com.jitrace.app.consumer.scananalysis.CheckedItemCache;
 import com.jitrace.app.consumer.unsealing.SealStatus;
 import com.jitrace.app.consumer.unsealing.Unsealing;
+import com.jitrace.app.consumer.unsealing.UnsealingObservation;
 import com.jitrace.app.consumer.unsealing.UnsealingRepository;
-import com.jitrace.app.consumer.unsealing.UnsealingStep;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.IssuedItem;
@@ -144,7 +144,7 @@ class ItemHistoryReader {
                         .orElseGet(() -> journey.reversed().stream()
                                 .filter(step -> step.aboutSeal().isPresent())
                                 .findFirst()
-                                .filter(step -> step.aboutSeal().get() == UnsealingStep.OPENED)
+                                .filter(step -> step.aboutSeal().get() == UnsealingObservation.OPENED)
                                 .map(step -> new Unsealing(
                                         step.event().blockTime(), step.day().toString(), step.area(), ""))));
     }

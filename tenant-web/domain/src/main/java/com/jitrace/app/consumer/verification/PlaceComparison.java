@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.verification;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
-import com.jitrace.app.consumer.scananalysis.ItemWay;
+import com.jitrace.app.consumer.scananalysis.ItemExpectedLocation;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
@@ -47,7 +47,7 @@ public record PlaceComparison(
     }
 
     static PlaceComparison of(ItemFacts facts, CheckLocation consumer) {
-        ItemWay way = facts.way();
+        ItemExpectedLocation way = facts.way();
         boolean shipped = way.withPartner() && facts.sale().isEmpty();
         return new PlaceComparison(
                 consumer,

@@ -3,7 +3,7 @@ package com.jitrace.app.consumer.verification;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductRepository;
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -84,9 +84,9 @@ class ProductVerdictService {
                     PlaceComparison.NONE,
                     Verdict.Standing.NONE,
                     unknown.record(),
-                    new ItemLabel(
-                            LotDays.NONE, Optional.empty(), LocalDate.EPOCH, whole.isPresent() ? List.of() : recalls),
-                    PackReasons.NONE);
+                    new ExpectedLabelContent(
+                            LotDates.NONE, Optional.empty(), LocalDate.EPOCH, whole.isPresent() ? List.of() : recalls),
+                    PackVerdictReasons.NONE);
         });
     }
 

@@ -3,7 +3,7 @@ package com.jitrace.app.consumer.verification;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.consumer.resolver.DigitalLinkResolver;
-import com.jitrace.app.goods.adoption.AdoptionQueries;
+import com.jitrace.app.goods.adoption.AdoptedBatchQueries;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.serial.PrintedSerial;
@@ -35,7 +35,7 @@ public class PublicSerialLookup {
     private final CodeLookup codeLookup;
     private final ProductVerdictService productVerdictService;
     private final QueryCache cache;
-    private final AdoptionQueries adoptionQueries;
+    private final AdoptedBatchQueries adoptedBatchQueries;
 
     @Inject
     PublicSerialLookup(
@@ -44,13 +44,13 @@ public class PublicSerialLookup {
             CodeLookup codeLookup,
             ProductVerdictService productVerdictService,
             QueryCache cache,
-            AdoptionQueries adoptionQueries) {
+            AdoptedBatchQueries adoptedBatchQueries) {
         this.databases = databases;
         this.digitalLinkResolver = digitalLinkResolver;
         this.codeLookup = codeLookup;
         this.productVerdictService = productVerdictService;
         this.cache = cache;
-        this.adoptionQueries = adoptionQueries;
+        this.adoptedBatchQueries = adoptedBatchQueries;
     }
 
     private Optional<OrganisationId> brandOf(String gtin) {
@@ -67,12 +67,12 @@ public class PublicSerialLookup {
                 .flatMap(printed -> brandOf(gtin).flatMap(brand -> codeLookup.readRandom(brand, printed)));
     }
 
-    /** See {@link AdoptionQueries#weakestOf}. */
+    /** See {@link AdoptedBatchQueries#weakestOf}. */
     public Optional<SerialAdoption> weakestOf(OrganisationId brand, String gtin) {
         return databases.readOnly(
                 brand,
                 () -> cache.get(
-                        SerialAdoptionRepository.WEAKEST, List.of(gtin), () -> adoptionQueries.weakestOf(gtin)));
+                        SerialAdoptionRepository.WEAKEST, List.of(gtin), () -> adoptedBatchQueries.weakestOf(gtin)));
     }
 
     /**

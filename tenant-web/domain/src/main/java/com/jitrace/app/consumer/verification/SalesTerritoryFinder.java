@@ -1,10 +1,10 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.consumer.scananalysis.ItemWay;
+import com.jitrace.app.consumer.scananalysis.ItemExpectedLocation;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.goods.catalogue.ProductData;
-import com.jitrace.app.goods.mark.GoodsMark;
+import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.governance.territory.PartnerTerritory;
 import com.jitrace.app.sync.readmodel.AuthorisationIndex;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
@@ -57,12 +57,13 @@ public record SalesTerritoryFinder(
     }
 
     /** By the authorisations alone. */
-    ItemWay wayOf(ItemState state, List<Verdict.Step> journey, boolean missing, GoodsMark mark) {
+    ItemExpectedLocation wayOf(ItemState state, List<Verdict.Step> journey, boolean missing, GoodsMarkKind mark) {
         PartnerTerritory territory = PartnerTerritory.of(authorisations.of(holderOf(state)), List.of());
         return wayOf(state, journey, missing, mark, new Holder(territory, 0, false));
     }
 
-    ItemWay wayOf(ItemState state, List<Verdict.Step> journey, boolean missing, GoodsMark mark, Holder known) {
+    ItemExpectedLocation wayOf(
+            ItemState state, List<Verdict.Step> journey, boolean missing, GoodsMarkKind mark, Holder known) {
         String holder = holderOf(state);
         Optional<Verdict.Step> last = journey.stream()
                 // where a buyer opened the item is no place of its channel, or diverted goods would fit there
@@ -73,11 +74,11 @@ public record SalesTerritoryFinder(
         String place = last.flatMap(step -> AdministrativeDivisions.of(region, step.city()))
                 .orElse(region);
         if (!isPartner(holder)) {
-            return new ItemWay(
+            return new ItemExpectedLocation(
                     holder,
                     false,
-                    new ItemWay.LastRecord(region, place, true),
-                    new ItemWay.Destination(markets(List.of()), cityOf(place), known.hidden()),
+                    new ItemExpectedLocation.LastRecord(region, place, true),
+                    new ItemExpectedLocation.Destination(markets(List.of()), cityOf(place), known.hidden()),
                     missing,
                     false,
                     mark);
@@ -99,11 +100,11 @@ public record SalesTerritoryFinder(
                         || known.territory().hasContainedSince(shippedAt, region)
                 : last.isEmpty() || shipment.isEmpty() || !hasLeft(last.get().event(), shipment.get(), state, known);
         String origin = origin(byHolder && fits ? place : "", whenShipped.isEmpty() ? areas : whenShipped);
-        return new ItemWay(
+        return new ItemExpectedLocation(
                 holder,
                 true,
-                new ItemWay.LastRecord(region, place, fits),
-                new ItemWay.Destination(areas, origin, known.hidden()),
+                new ItemExpectedLocation.LastRecord(region, place, fits),
+                new ItemExpectedLocation.Destination(areas, origin, known.hidden()),
                 missing,
                 authorisations.of(holder).stream().noneMatch(one -> one.lasts(time) && one.from() <= time),
                 mark);

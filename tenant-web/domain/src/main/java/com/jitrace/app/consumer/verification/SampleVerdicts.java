@@ -5,7 +5,7 @@ import com.jitrace.app.consumer.verification.Verdict.Question;
 import com.jitrace.app.consumer.verification.Verdict.Reason;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.supply.assembly.ShownPart;
+import com.jitrace.app.supply.assembly.PublicPartView;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.time.Instant;
 import java.time.YearMonth;
@@ -37,7 +37,7 @@ public final class SampleVerdicts {
             String domain,
             Optional<ProductData> product,
             Optional<IssuedItem> item,
-            List<ShownPart> inside) {}
+            List<PublicPartView> inside) {}
 
     /** A sample verdict of this state at the given time. */
     public static Verdict of(VerdictState state, Subject subject, long now) {
@@ -69,8 +69,8 @@ public final class SampleVerdicts {
                 checked ? PlaceComparison.at(state == VerdictState.MATCH ? REGION : ELSEWHERE) : PlaceComparison.NONE,
                 standing(state, month),
                 new Verdict.Record(0, 0, now, List.of()),
-                ItemLabel.NONE,
-                PackReasons.NONE);
+                ExpectedLabelContent.NONE,
+                PackVerdictReasons.NONE);
     }
 
     private static Verdict.Standing standing(VerdictState state, String month) {

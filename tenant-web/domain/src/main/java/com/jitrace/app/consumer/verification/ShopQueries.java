@@ -34,18 +34,18 @@ public class ShopQueries {
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
     private final QueryCache cache;
-    private final VerificationQueries verificationQueries;
+    private final VerdictFactQueries verdictFactQueries;
 
     @Inject
     ShopQueries(
             Databases databases,
             ReadModelQueries readModelQueries,
             QueryCache cache,
-            VerificationQueries verificationQueries) {
+            VerdictFactQueries verdictFactQueries) {
         this.cache = cache;
         this.databases = databases;
         this.readModelQueries = readModelQueries;
-        this.verificationQueries = verificationQueries;
+        this.verdictFactQueries = verdictFactQueries;
     }
 
     /** Those in the consumer's region, or else in that of the item's last step, and the online shops of that country. */
@@ -82,7 +82,7 @@ public class ShopQueries {
 
     /** Most of a brand's thousands of dealers have none. */
     private List<CertifiedAuthorisation> ofPartnersWithSites() {
-        Set<String> parties = verificationQueries.siteCountsByPartner().keySet();
+        Set<String> parties = verdictFactQueries.siteCountsByPartner().keySet();
         return readModelQueries.authorisationsOfAny(List.copyOf(parties));
     }
 
@@ -91,8 +91,8 @@ public class ShopQueries {
         List<String> places =
                 Regions.known(region) ? AreaHierarchy.overlapping(region) : List.of(AreaHierarchy.country(region));
 
-        List<Site> shops = verificationQueries.shopsIn(places, here, SHOPS_MAX);
-        List<Site> online = verificationQueries.onlineShopsIn(region, here, ONLINE_SHOPS_MAX);
+        List<Site> shops = verdictFactQueries.shopsIn(places, here, SHOPS_MAX);
+        List<Site> online = verdictFactQueries.onlineShopsIn(region, here, ONLINE_SHOPS_MAX);
         return new Shops(
                 Stream.concat(shops.stream().limit(SHOPS_MAX), online.stream()).toList(), shops.size() > SHOPS_MAX);
     }

@@ -3,12 +3,12 @@ package com.jitrace.app.consumer.verification;
 import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import com.jitrace.app.consumer.unsealing.SealStatus;
 import com.jitrace.app.consumer.unsealing.Unsealing;
-import com.jitrace.app.consumer.unsealing.UnsealingStep;
+import com.jitrace.app.consumer.unsealing.UnsealingObservation;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.supply.assembly.ShownPart;
+import com.jitrace.app.supply.assembly.PublicPartView;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
@@ -53,14 +53,14 @@ public record Verdict(
         Optional<ProductData> product,
         List<Reason> reasons,
         List<Step> journey,
-        List<ShownPart> inside,
+        List<PublicPartView> inside,
         Optional<Sale> sale,
         Optional<Recall> recall,
         PlaceComparison comparison,
         Standing standing,
         Record record,
-        ItemLabel label,
-        PackReasons packs) {
+        ExpectedLabelContent label,
+        PackVerdictReasons packs) {
     public Verdict {
         reasons = List.copyOf(reasons);
         journey = List.copyOf(journey);
@@ -84,8 +84,8 @@ public record Verdict(
                 PlaceComparison.NONE,
                 Standing.NONE,
                 new Record(0, 0, now, List.of()),
-                ItemLabel.NONE,
-                PackReasons.NONE);
+                ExpectedLabelContent.NONE,
+                PackVerdictReasons.NONE);
     }
 
     /** The consumer's area that was compared, or "". */
@@ -123,7 +123,7 @@ public record Verdict(
                 packs);
     }
 
-    Verdict with(PackReasons ofPacks) {
+    Verdict with(PackVerdictReasons ofPacks) {
         return new Verdict(
                 state,
                 code,
@@ -198,8 +198,8 @@ public record Verdict(
         }
 
         /** What it says of the item's seal, if anything. */
-        public Optional<UnsealingStep> aboutSeal() {
-            return UnsealingStep.of(event, byBrand);
+        public Optional<UnsealingObservation> aboutSeal() {
+            return UnsealingObservation.of(event, byBrand);
         }
 
         /** The division of its city, if that is a known one. */

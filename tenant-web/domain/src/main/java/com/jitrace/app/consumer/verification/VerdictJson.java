@@ -1,14 +1,14 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.consumer.pagefact.PageFact;
+import com.jitrace.app.consumer.pagefact.PublishedItemFact;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.catalogue.ProductData;
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.json.JsonFactory;
-import com.jitrace.app.supply.assembly.ShownPart;
+import com.jitrace.app.supply.assembly.PublicPartView;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReportedSteps;
+import com.jitrace.app.sync.readmodel.PartnerReportedSteps;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import jakarta.json.JsonArrayBuilder;
@@ -146,7 +146,7 @@ public final class VerdictJson {
 
     private static JsonArrayBuilder facts(Verdict verdict, Texts text) {
         JsonArrayBuilder all = JsonFactory.array();
-        for (PageFact fact : verdict.packs().facts()) {
+        for (PublishedItemFact fact : verdict.packs().facts()) {
             JsonObjectBuilder json = JsonFactory.object()
                     .add("name", fact.name())
                     .add("value", fact.value())
@@ -171,7 +171,7 @@ public final class VerdictJson {
     }
 
     private static JsonObjectBuilder lot(Verdict verdict) {
-        LotDays days = verdict.label().days();
+        LotDates days = verdict.label().days();
         JsonObjectBuilder json =
                 JsonFactory.object().add("label", verdict.standing().lot());
         days.made().ifPresent(day -> json.add("made", day.toString()));
@@ -215,7 +215,7 @@ public final class VerdictJson {
     /** The parts that the brand shows to everyone. */
     private static JsonArrayBuilder inside(Verdict verdict) {
         JsonArrayBuilder parts = JsonFactory.array();
-        for (ShownPart part : verdict.inside()) {
+        for (PublicPartView part : verdict.inside()) {
             JsonObjectBuilder json = JsonFactory.object()
                     .add("name", part.name())
                     .add("pieces", part.unit().whole(part.pieces()))
@@ -258,7 +258,7 @@ public final class VerdictJson {
 
     private static JsonArrayBuilder journey(Verdict verdict) {
         JsonArrayBuilder steps = JsonFactory.array();
-        ReportedSteps reported = new ReportedSteps(verdict.events());
+        PartnerReportedSteps reported = new PartnerReportedSteps(verdict.events());
         for (int at = 0; at < verdict.journey().size(); at++) {
             Verdict.Step step = verdict.journey().get(at);
             JsonObjectBuilder json = JsonFactory.object()

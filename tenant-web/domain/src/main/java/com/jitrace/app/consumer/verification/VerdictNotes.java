@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.text.Texts;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ final class VerdictNotes {
 
     List<String> all() {
         List<String> notes = new ArrayList<>();
-        TagRules.reasonOf(verdict)
+        NfcTagVerdictRules.reasonOf(verdict)
                 .filter(tag -> !wording.variant().key().endsWith(tag.detail())
                         && !wording.colour().equals("red"))
                 .ifPresent(tag -> notes.add(wording.why(tag)));
@@ -40,7 +40,7 @@ final class VerdictNotes {
                         && wording.colour().equals("red")))
                 .forEach(reason -> notes.add(wording.why(reason)));
         verdict.label().possibleRecalls().forEach(possible -> notes.add(possibleRecall(possible)));
-        if (!verdict.isGuessable() && LabelText.suggestsOtherKeyboard(verdict.code())) {
+        if (!verdict.isGuessable() && ScannedLabelText.suggestsOtherKeyboard(verdict.code())) {
             notes.add(text.say("receiving.keyboard"));
         }
         notes.addAll(freshness());

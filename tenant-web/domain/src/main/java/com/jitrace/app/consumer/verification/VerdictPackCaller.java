@@ -1,19 +1,19 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.consumer.pagefact.PageFact;
-import com.jitrace.app.consumer.pagefact.PageFactQueries;
+import com.jitrace.app.consumer.pagefact.PublishedItemFact;
+import com.jitrace.app.consumer.pagefact.PublishedItemFactQueries;
 import com.jitrace.app.extension.BrandPacks;
 import com.jitrace.app.extension.LabelledValue;
 import com.jitrace.app.extension.PackCaller;
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.extension.PackItem;
 import com.jitrace.app.extension.PackLabelStore;
-import com.jitrace.app.extension.ShownSection;
+import com.jitrace.app.extension.PackPageSection;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.context.ContextQuery;
+import com.jitrace.app.goods.context.ElectronicLabelAddress;
 import com.jitrace.app.goods.context.ItemContextFactory;
-import com.jitrace.app.goods.context.LabelAddress;
+import com.jitrace.app.goods.context.ItemContextPurpose;
 import com.jitrace.app.goods.translation.BrandPhraseRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -22,9 +22,9 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.app.sync.readmodel.ItemEvent;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.BrandTranslations;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.PhraseBook;
 import com.jitrace.app.text.Texts;
 import com.jitrace.spi.packfile.Fact;
 import com.jitrace.spi.packfile.FieldDefinition;
@@ -51,7 +51,7 @@ public class VerdictPackCaller {
     private final PackCaller packCaller;
     private final PackLabelStore packLabelStore;
     private final BrandPhraseRepository brandPhraseRepository;
-    private final PageFactQueries pageFactQueries;
+    private final PublishedItemFactQueries publishedItemFactQueries;
     private final CommitmentOpeningRepository commitmentOpeningRepository;
 
     @Inject
@@ -62,7 +62,7 @@ public class VerdictPackCaller {
             PackCaller packCaller,
             PackLabelStore packLabelStore,
             BrandPhraseRepository brandPhraseRepository,
-            PageFactQueries pageFactQueries,
+            PublishedItemFactQueries publishedItemFactQueries,
             CommitmentOpeningRepository commitmentOpeningRepository) {
         this.brandPhraseRepository = brandPhraseRepository;
         this.databases = databases;
@@ -70,15 +70,15 @@ public class VerdictPackCaller {
         this.itemContextFactory = itemContextFactory;
         this.packCaller = packCaller;
         this.packLabelStore = packLabelStore;
-        this.pageFactQueries = pageFactQueries;
+        this.publishedItemFactQueries = publishedItemFactQueries;
         this.commitmentOpeningRepository = commitmentOpeningRepository;
     }
 
     ProvableVerdict withReasons(ProvableVerdict answer) {
         Verdict verdict = answer.verdict();
         IssuedItem item = verdict.item().orElseThrow();
-        ContextQuery query = ContextQuery.of(
-                ContextQuery.Purpose.CONSUMER,
+        ItemContextPurpose query = ItemContextPurpose.of(
+                ItemContextPurpose.Purpose.CONSUMER,
                 organisationDirectory.ownParty(item.brand()).map(Party::id).orElse(""),
                 Instant.ofEpochMilli(verdict.record().checkedAt()));
         List<PackItem> items = databases
@@ -87,7 +87,7 @@ public class VerdictPackCaller {
                         () -> itemContextFactory.of(
                                 query.withOwn(itemContextFactory.packs().own(), RuleDefinition.VERDICT),
                                 item.ref(),
-                                List.of(new Run.Span(item.index(), item.index()))))
+                                List.of(new ItemStateRun.Span(item.index(), item.index()))))
                 .stream()
                 .flatMap(group -> group.packs().stream())
                 .map(one -> one.translatedBy(values -> brandPhraseRepository.of(item.brand(), values)))
@@ -96,22 +96,22 @@ public class VerdictPackCaller {
                 .flatMap(one -> packCaller.verdictReasons(one).stream())
                 .sorted(Comparator.comparing(PackFinding::severity))
                 .toList();
-        List<PageFact> facts = databases.readOnly(
+        List<PublishedItemFact> facts = databases.readOnly(
                 item.brand(),
-                () -> pageFactQueries.of(itemContextFactory.packs().own(), item.ref(), item.index()));
+                () -> publishedItemFactQueries.of(itemContextFactory.packs().own(), item.ref(), item.index()));
         return new ProvableVerdict(
-                verdict.with(new PackReasons(items, findings, facts)), answer.ground(), answer.checked());
+                verdict.with(new PackVerdictReasons(items, findings, facts)), answer.ground(), answer.checked());
     }
 
     /** @param wanted the consumer's languages, best first; a pack may have more than the page */
-    public PackContent content(Verdict verdict, Language language, List<Locale> wanted) {
+    public PackPageContent content(Verdict verdict, Language language, List<Locale> wanted) {
         return verdict.item()
                 .map(item -> content(item.brand(), verdict, verdict.packs().items(), language, wanted))
-                .orElse(PackContent.NONE);
+                .orElse(PackPageContent.NONE);
     }
 
     /** For a sample, which has only a product. */
-    public PackContent preview(OrganisationId brand, Verdict sample, String gtin, Language language) {
+    public PackPageContent preview(OrganisationId brand, Verdict sample, String gtin, Language language) {
         List<PackItem> items = sample.product()
                 .map(sheet -> databases.readOnly(
                         brand,
@@ -124,19 +124,19 @@ public class VerdictPackCaller {
         return content(brand, sample, items, language, List.of(language.locale()));
     }
 
-    private PackContent content(
+    private PackPageContent content(
             OrganisationId brand, Verdict verdict, List<PackItem> items, Language language, List<Locale> wanted) {
         BrandPacks packs = databases.readOnly(brand, itemContextFactory::packs);
-        List<ShownSection> sections = new ArrayList<>();
+        List<PackPageSection> sections = new ArrayList<>();
         items.forEach(one -> sections.addAll(packCaller.consumerSections(one, wanted)));
         List<LabelledValue> further = packLabelStore.of(packs, furtherValues(verdict, packs), language);
         if (!further.isEmpty()) {
-            sections.add(new ShownSection(
+            sections.add(new PackPageSection(
                     Texts.in(language).say("packs.own"),
                     language.tag(),
-                    List.of(new ShownSection.Rows(translated(brand, further, Texts.in(language))))));
+                    List.of(new PackPageSection.Rows(translated(brand, further, Texts.in(language))))));
         }
-        return new PackContent(
+        return new PackPageContent(
                 packs.notSwitchedOff(),
                 sections,
                 stepLabels(brand, packs, verdict, language),
@@ -145,7 +145,7 @@ public class VerdictPackCaller {
     }
 
     private List<LabelledValue> translated(OrganisationId brand, List<LabelledValue> rows, Texts reader) {
-        PhraseBook book = brandPhraseRepository.of(
+        BrandTranslations book = brandPhraseRepository.of(
                 brand,
                 rows.stream()
                         .flatMap(row -> Stream.of(row.label(), row.value()))
@@ -155,14 +155,14 @@ public class VerdictPackCaller {
                 .toList();
     }
 
-    private Optional<LabelAddress> electronicLabel(List<PackItem> items) {
+    private Optional<ElectronicLabelAddress> electronicLabel(List<PackItem> items) {
         return items.stream()
                 .filter(item -> !packCaller
                         .electronicLabel(item, List.of())
                         .orElse(List.of())
                         .isEmpty())
                 .findFirst()
-                .map(item -> LabelAddress.of(
+                .map(item -> ElectronicLabelAddress.of(
                         item.context(), packCaller.labelVintage(item).orElse("")));
     }
 
@@ -207,7 +207,7 @@ public class VerdictPackCaller {
                     .readOnly(brand, () -> commitmentOpeningRepository.findAll(documents))
                     .forEach(opening -> StepDocument.of(opening)
                             .filter(document -> !packs.own().description().owns(document.step())
-                                    || PageFactQueries.showsStep(packs.own(), document.step()))
+                                    || PublishedItemFactQueries.showsStep(packs.own(), document.step()))
                             .ifPresent(document -> all.put(
                                     opening.commitment(), packLabelStore.ofStep(packs, document.step(), language))));
         }

@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.consumer.pagefact.PageFact;
+import com.jitrace.app.consumer.pagefact.PublishedItemFact;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -65,10 +65,10 @@ public class VerdictProofBuilder {
                 : Optional.empty();
     }
 
-    private VerdictProof prove(IssuedItem item, ProofData ground, List<PageFact> facts) {
+    private VerdictProof prove(IssuedItem item, ProofData ground, List<PublishedItemFact> facts) {
         SortedSet<Long> notes = facts.stream()
-                .filter(PageFact::isAttached)
-                .map(PageFact::entry)
+                .filter(PublishedItemFact::isAttached)
+                .map(PublishedItemFact::entry)
                 .collect(Collectors.toCollection(TreeSet::new));
         List<SignedNote> signed =
                 notes.stream().flatMap(note -> signedNote(note).stream()).toList();

@@ -103,6 +103,6 @@ class VerdictReader {
                 facts.standing(),
                 facts.record(),
                 facts.label(),
-                PackReasons.NONE);
+                PackVerdictReasons.NONE);
     }
 }

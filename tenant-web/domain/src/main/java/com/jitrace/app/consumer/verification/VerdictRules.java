@@ -1,8 +1,8 @@
 package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.consumer.scananalysis.CheckHistory;
-import com.jitrace.app.consumer.scananalysis.CodeMark;
-import com.jitrace.app.consumer.scananalysis.ItemWay;
+import com.jitrace.app.consumer.scananalysis.CodeCopyMark;
+import com.jitrace.app.consumer.scananalysis.ItemExpectedLocation;
 import com.jitrace.app.consumer.scananalysis.SuspicionLevel;
 import com.jitrace.app.consumer.scananalysis.SuspicionScore;
 import com.jitrace.app.consumer.verification.Verdict.Answer;
@@ -13,9 +13,9 @@ import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.geo.NearestTownFinder;
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.goods.lot.LotDays;
-import com.jitrace.app.goods.mark.GoodsMark;
-import com.jitrace.app.supply.assembly.ShownPart;
+import com.jitrace.app.goods.lot.LotDates;
+import com.jitrace.app.goods.mark.GoodsMarkKind;
+import com.jitrace.app.supply.assembly.PublicPartView;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.util.ArrayList;
 import java.util.List;
@@ -159,7 +159,7 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
                     Question.STATUS,
                     Answer.DIFFERS,
                     EXPIRED,
-                    LotDays.text(facts.label().days().expires()));
+                    LotDates.text(facts.label().days().expires()));
         }
         return switch (facts.status()) {
             case ItemState.RELEASED ->
@@ -180,9 +180,9 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
 
     /** The status fits only while all shown parts are in order and the holder is authorised. */
     private static Reason released(ItemFacts facts) {
-        if (facts.isInside(ShownPart.Condition.RECALLED)) {
+        if (facts.isInside(PublicPartView.Condition.RECALLED)) {
             return new Reason(Question.STATUS, Answer.NOT_CHECKED, PART_RECALLED, "");
-        } else if (facts.isInside(ShownPart.Condition.HELD)) {
+        } else if (facts.isInside(PublicPartView.Condition.HELD)) {
             return new Reason(Question.STATUS, Answer.NOT_CHECKED, PART_HELD, "");
         } else if (facts.way().partnerEnded()) {
             return new Reason(Question.STATUS, Answer.NOT_CHECKED, PARTNER_ENDED, "");
@@ -196,7 +196,7 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
             return new Reason(Question.PLACE, Answer.NOT_CHECKED, OWNED, "");
         } else if (facts.status().equals(ItemState.CONSUMED)
                 || facts.supplied()
-                || facts.way().mark() != GoodsMark.NONE) {
+                || facts.way().mark() != GoodsMarkKind.NONE) {
             return new Reason(Question.PLACE, Answer.NOT_CHECKED, ANYWHERE, "");
         } else if (location.isEmpty()) {
             return new Reason(Question.PLACE, Answer.NOT_CHECKED, "place.not-asked", "");
@@ -210,12 +210,12 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
 
     /** The arguments stay ISO codes, as programs expect them. */
     private static Reason placeBeforeSale(ItemFacts facts, CheckLocation location) {
-        ItemWay way = facts.way();
+        ItemExpectedLocation way = facts.way();
         String last = facts.lastRegion();
-        ItemWay.Fit fit = way.fit(location);
-        if (fit == ItemWay.Fit.NEIGHBOUR) {
+        ItemExpectedLocation.Fit fit = way.fit(location);
+        if (fit == ItemExpectedLocation.Fit.NEIGHBOUR) {
             return new Reason(Question.PLACE, Answer.NOT_CHECKED, NEIGHBOURING, last);
-        } else if (fit == ItemWay.Fit.OUTSIDE) {
+        } else if (fit == ItemExpectedLocation.Fit.OUTSIDE) {
             return new Reason(
                     Question.PLACE,
                     Answer.DIFFERS,
@@ -261,14 +261,14 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
 
     /** The answer depends on earlier checks, and on the brand's marks and alerts. It is the same for every consumer. */
     private static Reason history(ItemFacts facts) {
-        CodeMark mark = facts.history().mark();
+        CodeCopyMark mark = facts.history().mark();
         SuspicionScore score = facts.history().score();
         String points = String.valueOf(Math.round(score.total()));
-        if (mark == CodeMark.COPIED) {
+        if (mark == CodeCopyMark.COPIED) {
             return new Reason(Question.HISTORY, Answer.DIFFERS, COPIED, "");
-        } else if (mark == CodeMark.SHOWN_IN_PUBLIC) {
+        } else if (mark == CodeCopyMark.SHOWN_IN_PUBLIC) {
             return new Reason(Question.HISTORY, Answer.NOT_CHECKED, SHOWN_IN_PUBLIC, "");
-        } else if (facts.way().mark() == GoodsMark.TESTER) {
+        } else if (facts.way().mark() == GoodsMarkKind.TESTER) {
             return new Reason(Question.HISTORY, Answer.NOT_CHECKED, TESTER, "");
         } else if (score.level() == SuspicionLevel.RED) {
             return new Reason(Question.HISTORY, Answer.DIFFERS, WIDESPREAD, points);
@@ -285,7 +285,7 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
     /** One keen owner makes many checks too, so they warn only after a crowded day. */
     private static Reason belowAmber(ItemFacts facts) {
         CheckHistory history = facts.history();
-        boolean explained = history.mark() == CodeMark.EXPLAINED;
+        boolean explained = history.mark() == CodeCopyMark.EXPLAINED;
         boolean often = explained
                 ? history.score().total() >= OFTEN_POINTS && history.checks() >= OFTEN_CHECKS
                 : history.checks() >= OFTEN_CHECKS || facts.checksSinceSale() >= Verdict.Standing.MANY_CHECKS;

@@ -87,7 +87,8 @@ public class VerdictService {
         try {
             return verdict.item()
                     .flatMap(item -> tagTapService.read(item, visit.tapReceipt(), visit.userAgent()))
-                    .map(tap -> new ProvableVerdict(TagRules.apply(verdict, tap), answer.ground(), answer.checked()))
+                    .map(tap -> new ProvableVerdict(
+                            NfcTagVerdictRules.apply(verdict, tap), answer.ground(), answer.checked()))
                     .orElse(answer);
         } catch (RuntimeException e) {
             logFailure(e);

@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.supply.assembly.ShownPart;
+import com.jitrace.app.supply.assembly.PublicPartView;
 import java.util.List;
 import java.util.Optional;
 
@@ -79,8 +79,8 @@ record VerdictVariant(String key, String colour) {
             return Optional.of(new VerdictVariant("REPEATED.copied", "red"));
         } else if (verdict.isSaid(VerdictRules.WIDESPREAD)) {
             return Optional.of(new VerdictVariant("REPEATED.widespread" + places(verdict), "red"));
-        } else if (TagRules.warning(verdict).isPresent()) {
-            return TagRules.warning(verdict);
+        } else if (NfcTagVerdictRules.warning(verdict).isPresent()) {
+            return NfcTagVerdictRules.warning(verdict);
         } else if (verdict.isSaid(VerdictRules.SECOND_CLAIMS)) {
             return Optional.of(new VerdictVariant("REPEATED.claims", "amber"));
         } else if (verdict.isSaid(VerdictRules.REPEATED) || verdict.isSaid(VerdictRules.AFTER_SALE)) {
@@ -135,7 +135,7 @@ record VerdictVariant(String key, String colour) {
         boolean justSold = !verdict.isSupplied()
                 && verdict.owner().isEmpty()
                 && !verdict.label().isExpired()
-                && verdict.inside().stream().allMatch(part -> part.condition() == ShownPart.Condition.IN_ORDER)
+                && verdict.inside().stream().allMatch(part -> part.condition() == PublicPartView.Condition.IN_ORDER)
                 && verdict.sale()
                         .filter(sale -> sale.isFresh(verdict.record().checkedAt()))
                         .isPresent();
@@ -156,10 +156,10 @@ record VerdictVariant(String key, String colour) {
 
     /** Whether each held part inside is held only on its supplier's notice. */
     static boolean isOnlyOfSuppliers(Verdict verdict) {
-        List<ShownPart> held = verdict.inside().stream()
-                .filter(part -> part.condition() == ShownPart.Condition.HELD)
+        List<PublicPartView> held = verdict.inside().stream()
+                .filter(part -> part.condition() == PublicPartView.Condition.HELD)
                 .toList();
-        return !held.isEmpty() && held.stream().allMatch(ShownPart::onSuppliersNotice);
+        return !held.isEmpty() && held.stream().allMatch(PublicPartView::onSuppliersNotice);
     }
 
     private static VerdictVariant open(Verdict verdict) {
@@ -180,6 +180,6 @@ record VerdictVariant(String key, String colour) {
         boolean undecided = verdict.place().isEmpty()
                 || verdict.isSaid(VerdictRules.NEIGHBOURING)
                 || verdict.isSaid(VerdictRules.TOO_WIDE);
-        return TagRules.invitation(verdict).orElse(undecided ? ON_RECORD : NO_PLACES);
+        return NfcTagVerdictRules.invitation(verdict).orElse(undecided ? ON_RECORD : NO_PLACES);
     }
 }

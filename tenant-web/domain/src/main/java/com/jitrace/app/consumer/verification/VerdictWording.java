@@ -1,11 +1,11 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.consumer.pagefact.PageFact;
-import com.jitrace.app.consumer.unsealing.UnsealingStep;
+import com.jitrace.app.consumer.pagefact.PublishedItemFact;
+import com.jitrace.app.consumer.unsealing.UnsealingObservation;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.ProductData;
-import com.jitrace.app.supply.assembly.ShownPart;
+import com.jitrace.app.supply.assembly.PublicPartView;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.text.Texts;
 import java.time.LocalDate;
@@ -95,7 +95,7 @@ public final class VerdictWording {
                 || verdict.label().isExpired()
                 || Stream.of(VerdictRules.PART_HELD, VerdictRules.PART_RECALLED, VerdictRules.PARTNER_ENDED)
                         .anyMatch(verdict::isSaid)
-                || verdict.inside().stream().anyMatch(part -> part.condition() != ShownPart.Condition.IN_ORDER)
+                || verdict.inside().stream().anyMatch(part -> part.condition() != PublicPartView.Condition.IN_ORDER)
                 || verdict.record().waiting().contains("recall");
     }
 
@@ -196,7 +196,7 @@ public final class VerdictWording {
             return text.say("verdict.RECALLED.general.text", verdict.brand());
         } else if (verdict.state() != VerdictState.SOLD || variant.isAboutSeal()) {
             return text.say("verdict." + variant.key().replace(".oneplace", "") + ".text", values());
-        } else if (TagRules.warning(verdict).equals(Optional.of(variant))) {
+        } else if (NfcTagVerdictRules.warning(verdict).equals(Optional.of(variant))) {
             return recorded() + " " + text.say("verdict." + variant.key() + ".text", values());
         } else if (variant.colour().equals("blue")
                 && !List.of(VerdictVariant.JUST_SOLD, VerdictVariant.SUPPLIED).contains(variant)) {
@@ -252,7 +252,7 @@ public final class VerdictWording {
     private Object[] values() {
         Optional<ProductData> product = verdict.productAsReleased();
         boolean photo = product.filter(sheet -> !sheet.pictures().isEmpty()).isPresent()
-                || verdict.packs().facts().stream().anyMatch(PageFact::isPictureOfItem);
+                || verdict.packs().facts().stream().anyMatch(PublishedItemFact::isPictureOfItem);
         boolean signs =
                 product.filter(sheet -> !sheet.words(text).signs().isEmpty()).isPresent();
         Object[] values = Arrays.copyOf(ownValues(), COMPARISON_PLACE + 1);
@@ -304,10 +304,10 @@ public final class VerdictWording {
     }
 
     /** The number of pieces inside, when they were built in, and their maker as far as it is public. */
-    public String inside(ShownPart part) {
+    public String inside(PublicPartView part) {
         String first = day(part.builtIn().first());
         String last = day(part.builtIn().last());
-        String maker = part.maker() == ShownPart.Maker.UNTOLD
+        String maker = part.maker() == PublicPartView.Maker.UNTOLD
                 ? ""
                 : " · " + text.say("inside.maker." + part.maker(), verdict.brand());
         return part.unit().amount(part.pieces()).orElseGet(() -> text.say("inside.pieces", part.pieces())) + " · "
@@ -316,8 +316,8 @@ public final class VerdictWording {
     }
 
     /** The text about a recalled or held part, or "". */
-    public String warning(ShownPart part) {
-        return part.condition() == ShownPart.Condition.IN_ORDER
+    public String warning(PublicPartView part) {
+        return part.condition() == PublicPartView.Condition.IN_ORDER
                 ? ""
                 : text.say(part.onSuppliersNotice() ? "inside.notice" : "inside." + part.condition(), verdict.brand());
     }
@@ -329,7 +329,7 @@ public final class VerdictWording {
                         ? "act.purchase"
                         : "act."
                                 + step.aboutSeal()
-                                        .map(UnsealingStep::kind)
+                                        .map(UnsealingObservation::kind)
                                         .orElse(step.event().act()));
     }
 
@@ -337,7 +337,7 @@ public final class VerdictWording {
     public String author(Verdict.Step step) {
         if (ItemOwnership.ACTS.contains(step.event().act()) || isPurchase(step)) {
             return text.say("journey.owner");
-        } else if (step.aboutSeal().equals(Optional.of(UnsealingStep.OPENED))) {
+        } else if (step.aboutSeal().equals(Optional.of(UnsealingObservation.OPENED))) {
             return text.say("journey.consumer");
         }
         return step.byBrand() ? verdict.brand() : text.say("journey.partner");

@@ -39,7 +39,7 @@
  * <p>Cached recalls are tied to the read model's cursor. A node reads that again as soon as it has routed a block that
  * concerns the brand, so a recall appears when any web node has projected it.
  *
- * <p>{@code ControlSnapshot} caches brands' domains and the legal pages for 10 seconds. A change applies at once on
+ * <p>{@code ControlDatabaseSnapshot} caches brands' domains and the legal pages for 10 seconds. A change applies at once on
  * the web node that made it, and within that time on the others. If the control database fails, the last value is
  * kept, so that public pages can still say that a check is not possible.
  *

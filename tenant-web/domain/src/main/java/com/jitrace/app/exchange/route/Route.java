@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.route;
 
 import com.jitrace.app.organisation.credential.SecretTokens;
-import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.AccessGrantor;
 import java.util.List;
 import java.util.Map;
 
@@ -15,10 +15,10 @@ public record Route(
         String id,
         String name,
         String connector,
-        RoutePlace place,
+        RouteTransportKind place,
         Map<String, String> settings,
         String key,
-        Grantor grantor,
+        AccessGrantor grantor,
         int everyMinutes,
         RunState state) {
     /**
@@ -43,8 +43,8 @@ public record Route(
 
     /** A hook polls too if it has a first day, to find what the sender failed to deliver. */
     public boolean polls() {
-        return place == RoutePlace.HTTP
-                || (place == RoutePlace.HOOK && !setting("since").isEmpty());
+        return place == RouteTransportKind.HTTP
+                || (place == RouteTransportKind.HOOK && !setting("since").isEmpty());
     }
 
     /** What a setting with lines like {@code 10042 = Harbour Wines} makes of a value; itself if no line has it. */

@@ -5,9 +5,9 @@ import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.ApiKeyService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.KeyRequest;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.WorkOrigin;
-import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -46,7 +46,7 @@ public class RouteApiKeyService {
     /** Makes the key's holder the user of this request context. */
     public void actFor(OrganisationId organisation, Route route) {
         String key = apiKeyAuthenticator.newestSuccessor(route.key());
-        SignedIn who = apiKeyAuthenticator
+        SignedInUser who = apiKeyAuthenticator
                 .holderById(key)
                 .map(ApiKeyAuthenticator.KeyHolder::who)
                 .filter(one -> one.organisation().equals(organisation))
@@ -64,7 +64,7 @@ public class RouteApiKeyService {
         user.actAs(who, WorkOrigin.REQUEST);
     }
 
-    Grantor grantor() {
+    AccessGrantor grantor() {
         return grantorQueries.required(user.required());
     }
 

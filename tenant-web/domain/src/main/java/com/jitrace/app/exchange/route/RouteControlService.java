@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
@@ -56,7 +56,7 @@ public class RouteControlService {
     }
 
     public List<RouteKind> kinds() {
-        SignedIn who = teamService.leader();
+        SignedInUser who = teamService.leader();
         return routeKindRegistry.all().stream().filter(kind -> kind.isFor(who)).toList();
     }
 

@@ -4,7 +4,7 @@ import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.outbound.OutboundException;
 import com.jitrace.app.outbound.OutboundGuard;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -51,7 +51,7 @@ class RouteFormValidator {
                 values.put(field.id(), stored.getOrDefault(field.id(), ""));
             } else if (!field.choices().isEmpty()) {
                 values.put(field.id(), field.choices().getFirst());
-            } else if (field.id().equals("since") && kind.place() == RoutePlace.HTTP) {
+            } else if (field.id().equals("since") && kind.place() == RouteTransportKind.HTTP) {
                 values.put(
                         "since",
                         stored.getOrDefault(
@@ -78,7 +78,7 @@ class RouteFormValidator {
         kind.fields()
                 .forEach(field -> fault(field, form.setting(field.id()))
                         .ifPresent(why -> faults.add(new FieldFault(0, field.id(), why))));
-        if (kind.place() == RoutePlace.SFTP
+        if (kind.place() == RouteTransportKind.SFTP
                 && form.setting("sftp-password").isEmpty()
                 && form.setting("sftp-private-key").isEmpty()) {
             faults.add(FieldFault.of("sftp-password", "routes.form.sftp-secret"));
@@ -91,12 +91,12 @@ class RouteFormValidator {
         return faults;
     }
 
-    private Optional<Sentence> fault(RouteField field, String value) {
+    private Optional<LocalisableMessage> fault(RouteField field, String value) {
         if (value.isEmpty()) {
             return unless(!field.required(), "routes.form.missing");
         }
         if (value.length() > LINES_CHARACTERS_MAX) {
-            return Optional.of(Sentence.of("routes.form.long", LINES_CHARACTERS_MAX));
+            return Optional.of(LocalisableMessage.of("routes.form.long", LINES_CHARACTERS_MAX));
         }
         return switch (field.input()) {
             case CHOICE ->
@@ -105,7 +105,7 @@ class RouteFormValidator {
                 value.lines()
                         .filter(line -> !line.isBlank() && !isPair(field, line))
                         .findFirst()
-                        .map(line -> Sentence.of("routes.form.pair", line));
+                        .map(line -> LocalisableMessage.of("routes.form.pair", line));
             case SECRET_LINES -> Optional.empty();
             case LINE, SECRET ->
                 unless(
@@ -117,11 +117,11 @@ class RouteFormValidator {
         };
     }
 
-    private Optional<Sentence> lineFault(String id, String value) {
+    private Optional<LocalisableMessage> lineFault(String id, String value) {
         return switch (id) {
             case "address" ->
                 unless(value.matches("[^?#]*"), "routes.form.query")
-                        .or(() -> guard.refusal(value).map(reason -> Sentence.of(reason.textKey())));
+                        .or(() -> guard.refusal(value).map(reason -> LocalisableMessage.of(reason.textKey())));
             case "sftp-address" -> sftpFault(value);
             case "sftp-host-key" -> unless(value.matches("SHA256:[A-Za-z0-9+/]{43}"), "routes.form.host-key");
             case "hook-secret" ->
@@ -135,7 +135,7 @@ class RouteFormValidator {
         };
     }
 
-    private Optional<Sentence> sftpFault(String typed) {
+    private Optional<LocalisableMessage> sftpFault(String typed) {
         Optional<SftpAddress> address = SftpAddress.read(typed);
         try {
             if (address.isPresent()) {
@@ -143,7 +143,7 @@ class RouteFormValidator {
             }
             return unless(address.isPresent(), "routes.form.sftp-address");
         } catch (OutboundException e) {
-            return Optional.of(Sentence.of(e.reason().textKey()));
+            return Optional.of(LocalisableMessage.of(e.reason().textKey()));
         }
     }
 
@@ -152,7 +152,8 @@ class RouteFormValidator {
         return pair.length == 2
                 && !pair[0].isBlank()
                 && !pair[1].isBlank()
-                && (!field.id().equals("products") || !SkuContent.read(pair[1]).isEmpty());
+                && (!field.id().equals("products")
+                        || !SkuProductContent.read(pair[1]).isEmpty());
     }
 
     private static boolean isDay(String typed) {
@@ -163,7 +164,7 @@ class RouteFormValidator {
         }
     }
 
-    private static Optional<Sentence> unless(boolean right, String key, Object... arguments) {
-        return right ? Optional.empty() : Optional.of(Sentence.of(key, arguments));
+    private static Optional<LocalisableMessage> unless(boolean right, String key, Object... arguments) {
+        return right ? Optional.empty() : Optional.of(LocalisableMessage.of(key, arguments));
     }
 }

@@ -2,14 +2,14 @@ package com.jitrace.app.exchange.route;
 
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.text.BilingualText;
 import java.util.List;
 
 /** A connector at one of its places, with the settings that a route of this kind has. */
 public record RouteKind(
         String connector,
-        RoutePlace place,
+        RouteTransportKind place,
         BilingualText name,
         BilingualText help,
         Work work,
@@ -33,7 +33,7 @@ public record RouteKind(
     }
 
     /** Suppliers sell nothing. */
-    boolean isFor(SignedIn who) {
+    boolean isFor(SignedInUser who) {
         return who.has(Role.BRAND_ADMIN) || who.has(Role.DISTRIBUTOR) || work != Work.ORDERS;
     }
 }

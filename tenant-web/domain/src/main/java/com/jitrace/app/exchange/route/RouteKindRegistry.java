@@ -4,7 +4,7 @@ import com.jitrace.app.exchange.route.RouteField.Input;
 import com.jitrace.app.exchange.route.RouteKind.Work;
 import com.jitrace.app.extension.ConnectorDescription;
 import com.jitrace.app.extension.InstalledConnectors;
-import com.jitrace.app.goods.movement.step.TableAct;
+import com.jitrace.app.goods.movement.step.ImportableAct;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.spi.connector.FileConnector;
 import com.jitrace.spi.connector.HookConnector;
@@ -26,13 +26,14 @@ public class RouteKindRegistry {
 
     @Inject
     RouteKindRegistry(InstalledConnectors connectors) {
-        List<RoutePlace> in = List.of(RoutePlace.FOLDER, RoutePlace.SFTP, RoutePlace.HOOK);
-        List<RoutePlace> out = List.of(RoutePlace.FOLDER, RoutePlace.SFTP);
+        List<RouteTransportKind> in =
+                List.of(RouteTransportKind.FOLDER, RouteTransportKind.SFTP, RouteTransportKind.HOOK);
+        List<RouteTransportKind> out = List.of(RouteTransportKind.FOLDER, RouteTransportKind.SFTP);
         addOwn(
                 "tables-in",
                 Work.TABLES_IN,
                 in,
-                RouteField.choice("act", TableAct.allWritten()),
+                RouteField.choice("act", ImportableAct.allWritten()),
                 ON_FAULT,
                 RouteField.optional("ignore", Input.LINE));
         addOwn(
@@ -44,7 +45,7 @@ public class RouteKindRegistry {
         addOwn("epcis-in", Work.EPCIS_IN, in, ON_FAULT);
         addOwn("epcis-out", Work.EPCIS_OUT, out, RouteField.choice("format", List.of("json", "xml")));
         for (ConnectorDescription connector : connectors.all()) {
-            Stream.of(RoutePlace.values())
+            Stream.of(RouteTransportKind.values())
                     .filter(place -> serves(connector, place))
                     .forEach(place -> add(connector, place));
         }
@@ -62,7 +63,7 @@ public class RouteKindRegistry {
                 .orElseThrow(() -> new RouteException("routes.no-connector", route.connector()));
     }
 
-    private static boolean serves(ConnectorDescription connector, RoutePlace place) {
+    private static boolean serves(ConnectorDescription connector, RouteTransportKind place) {
         return switch (place) {
             case FOLDER, SFTP -> connector.is(FileConnector.class);
             case HTTP -> connector.is(PollConnector.class);
@@ -70,8 +71,8 @@ public class RouteKindRegistry {
         };
     }
 
-    private void addOwn(String id, Work work, List<RoutePlace> places, RouteField... own) {
-        for (RoutePlace place : places) {
+    private void addOwn(String id, Work work, List<RouteTransportKind> places, RouteField... own) {
+        for (RouteTransportKind place : places) {
             kinds.add(new RouteKind(
                     id,
                     place,
@@ -82,10 +83,10 @@ public class RouteKindRegistry {
         }
     }
 
-    private void add(ConnectorDescription connector, RoutePlace place) {
+    private void add(ConnectorDescription connector, RouteTransportKind place) {
         boolean shop = connector.is(ShopConnector.class);
         List<RouteField> fields = new ArrayList<>();
-        if (place == RoutePlace.HTTP || shop) {
+        if (place == RouteTransportKind.HTTP || shop) {
             fields.add(ADDRESS);
         }
         connector
@@ -96,10 +97,10 @@ public class RouteKindRegistry {
                         one.secret() ? Input.SECRET : Input.LINE,
                         one.required(),
                         List.of())));
-        if (place != RoutePlace.HOOK || !connector.is(HookConnector.class)) {
+        if (place != RouteTransportKind.HOOK || !connector.is(HookConnector.class)) {
             fields.addAll(fieldsOf(place));
         } else if (connector.is(PollConnector.class) && shop) {
-            fields.addAll(fieldsOf(RoutePlace.HTTP));
+            fields.addAll(fieldsOf(RouteTransportKind.HTTP));
         }
         fields.addAll(
                 shop
@@ -116,7 +117,7 @@ public class RouteKindRegistry {
                 List.copyOf(fields)));
     }
 
-    private static List<RouteField> fieldsOf(RoutePlace place) {
+    private static List<RouteField> fieldsOf(RouteTransportKind place) {
         return switch (place) {
             case FOLDER -> List.of();
             case SFTP ->

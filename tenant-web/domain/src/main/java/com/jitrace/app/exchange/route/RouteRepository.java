@@ -1,8 +1,8 @@
 package com.jitrace.app.exchange.route;
 
 import com.jitrace.app.organisation.background.WorkKind;
-import com.jitrace.app.organisation.grantor.Grantor;
-import com.jitrace.app.organisation.grantor.GrantorFactQueries;
+import com.jitrace.app.organisation.grantor.AccessGrantor;
+import com.jitrace.app.organisation.grantor.GrantorColumnQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import jakarta.enterprise.context.Dependent;
@@ -61,8 +61,8 @@ public class RouteRepository {
                 .execute(session);
     }
 
-    void setGrantor(String id, Grantor grantor) {
-        Sql.of("UPDATE route SET ? WHERE id = ?", GrantorFactQueries.assignments(grantor), id)
+    void setGrantor(String id, AccessGrantor grantor) {
+        Sql.of("UPDATE route SET ? WHERE id = ?", GrantorColumnQueries.assignments(grantor), id)
                 .execute(session);
     }
 
@@ -146,10 +146,10 @@ public class RouteRepository {
                 row.getString("id"),
                 row.getString("name"),
                 row.getString("connector"),
-                RoutePlace.valueOf(row.getString("place")),
+                RouteTransportKind.valueOf(row.getString("place")),
                 RouteJson.texts(row.getString("settings")),
                 row.getString("key_id"),
-                GrantorFactQueries.read(row),
+                GrantorColumnQueries.read(row),
                 row.getInt("every_minutes"),
                 new Route.RunState(
                         row.getBoolean("paused"),

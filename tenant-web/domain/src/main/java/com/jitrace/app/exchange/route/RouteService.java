@@ -2,7 +2,7 @@ package com.jitrace.app.exchange.route;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
@@ -89,7 +89,7 @@ public class RouteService {
         if (!faults.isEmpty()) {
             return new NotSaved(faults);
         }
-        Grantor grantor = routeApiKeyService.grantor();
+        AccessGrantor grantor = routeApiKeyService.grantor();
         Optional<String> key = routeApiKeyService.choose(kind, form);
         if (key.isEmpty()) {
             return NotSaved.because(

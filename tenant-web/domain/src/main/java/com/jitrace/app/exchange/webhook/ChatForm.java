@@ -31,10 +31,10 @@ public record ChatForm(String label, String url, String signingSecret, ChatSetti
     }
 
     /** Its name and what is shown of its address. */
-    WebhookForm asWebhook(ChatAccess access) {
+    WebhookForm asWebhook(ChatCredentials access) {
         return new WebhookForm(
                 label,
-                ChatAccess.shown(access.address()),
+                ChatCredentials.shown(access.address()),
                 settings.topics().stream().map(Enum::name).toList());
     }
 

@@ -2,7 +2,7 @@ package com.jitrace.app.exchange.webhook;
 
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.json.JsonInput;
-import com.jitrace.app.outbound.OutboundAnswer;
+import com.jitrace.app.outbound.OutboundResponse;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonException;
 import jakarta.json.JsonNumber;
@@ -80,12 +80,12 @@ public enum ChatFormat {
     }
 
     /** WeCom, DingTalk and Feishu answer errors with status 200, so only the code 0 in the body is a success. */
-    boolean refuses(OutboundAnswer answer) {
+    boolean refuses(OutboundResponse answer) {
         return this != SLACK && this != TEAMS && answer.isSuccess() && !hasCode(answer, 0);
     }
 
     /** How long to wait, if the body says that messages come too fast. DingTalk then blocks its robot for ten minutes. */
-    Optional<Duration> askedPause(OutboundAnswer answer) {
+    Optional<Duration> askedPause(OutboundResponse answer) {
         return switch (this) {
             case SLACK, TEAMS -> Optional.empty();
             case WECOM -> Optional.of(Duration.ofMinutes(1)).filter(pause -> hasCode(answer, 45_009));
@@ -94,7 +94,7 @@ public enum ChatFormat {
         };
     }
 
-    private boolean hasCode(OutboundAnswer answer, int code) {
+    private boolean hasCode(OutboundResponse answer, int code) {
         try {
             JsonInput.check(answer.body());
             return JsonFactory.read(answer.text()).get(this == FEISHU ? "code" : "errcode") instanceof JsonNumber number

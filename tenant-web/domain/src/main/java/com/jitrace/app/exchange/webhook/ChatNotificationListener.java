@@ -13,18 +13,18 @@ import java.util.Map;
 /** Queues a notification's sentence and link for each group chat that has chosen its topic. */
 @ApplicationScoped
 class ChatNotificationListener implements NotificationListener {
-    private final ChatRepository chatRepository;
+    private final GroupChatRepository groupChatRepository;
     private final WebhookMessageQueue webhookMessageQueue;
     private final MailSettings mailSettings;
     private final Clock clock;
 
     @Inject
     ChatNotificationListener(
-            ChatRepository chatRepository,
+            GroupChatRepository groupChatRepository,
             WebhookMessageQueue webhookMessageQueue,
             MailSettings mailSettings,
             Clock clock) {
-        this.chatRepository = chatRepository;
+        this.groupChatRepository = groupChatRepository;
         this.webhookMessageQueue = webhookMessageQueue;
         this.mailSettings = mailSettings;
         this.clock = clock;
@@ -32,18 +32,19 @@ class ChatNotificationListener implements NotificationListener {
 
     @Override
     public void notified(NotificationTopic topic, NewNotification news, String key) {
-        for (Webhook webhook : chatRepository.all()) {
+        for (Webhook webhook : groupChatRepository.all()) {
             webhook.chat().filter(chat -> chat.topics().contains(topic)).ifPresent(chat -> {
                 Texts texts = Texts.in(chat.language());
                 String sentence =
                         news.critical() ? texts.say("webhook.critical", news.sentence(texts)) : news.sentence(texts);
-                chatRepository.queue(webhook.id(), message(news.kind(), key, sentence, news.link()), clock.millis());
+                groupChatRepository.queue(
+                        webhook.id(), message(news.kind(), key, sentence, news.link()), clock.millis());
                 webhookMessageQueue.wakeAfterCommit();
             });
         }
     }
 
-    NewMessage test(String webhook, ChatSettings chat, String key) {
+    NewWebhookMessage test(String webhook, ChatSettings chat, String key) {
         return message(
                 WebhookMessageRepository.TEST,
                 key,
@@ -52,8 +53,8 @@ class ChatNotificationListener implements NotificationListener {
     }
 
     /** A group can admit only messages with a keyword, so each has the same first word. A partner's words cannot begin a line of their own. */
-    private NewMessage message(String type, String key, String sentence, String link) {
+    private NewWebhookMessage message(String type, String key, String sentence, String link) {
         String line = sentence.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]+", " ");
-        return new NewMessage(type, key, "[JiTrace] " + line + "\n" + mailSettings.site() + link, Map.of());
+        return new NewWebhookMessage(type, key, "[JiTrace] " + line + "\n" + mailSettings.site() + link, Map.of());
     }
 }

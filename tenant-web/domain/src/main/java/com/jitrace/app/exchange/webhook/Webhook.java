@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.webhook;
 
-import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.AccessGrantor;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ public record Webhook(
         String label,
         String url,
         List<String> types,
-        Grantor grantor,
+        AccessGrantor grantor,
         State state,
         long eventNumber,
         int failures,

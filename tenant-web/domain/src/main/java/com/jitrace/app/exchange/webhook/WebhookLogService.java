@@ -59,19 +59,19 @@ public class WebhookLogService {
 
         return new Listed(
                 webhook,
-                webhookMessageRepository.count(webhook.id(), LoggedMessage.State.PENDING),
-                webhookMessageRepository.count(webhook.id(), LoggedMessage.State.FAILED));
+                webhookMessageRepository.count(webhook.id(), WebhookLogEntry.State.PENDING),
+                webhookMessageRepository.count(webhook.id(), WebhookLogEntry.State.FAILED));
     }
 
     /** Newest first. */
-    public ListRows<LoggedMessage> log(String id, Optional<LoggedMessage.State> state, ListQuery query) {
+    public ListRows<WebhookLogEntry> log(String id, Optional<WebhookLogEntry.State> state, ListQuery query) {
         OrganisationId own = teamService.leader().organisation();
         return databases
                 .inTransaction(own, () -> webhookMessageRepository.numbers(id, states(state), query))
                 .load(numbers -> databases.inTransaction(own, () -> webhookMessageRepository.findInOrder(numbers)));
     }
 
-    private static List<LoggedMessage.State> states(Optional<LoggedMessage.State> only) {
-        return only.map(one -> List.of(one)).orElseGet(() -> List.of(LoggedMessage.State.values()));
+    private static List<WebhookLogEntry.State> states(Optional<WebhookLogEntry.State> only) {
+        return only.map(one -> List.of(one)).orElseGet(() -> List.of(WebhookLogEntry.State.values()));
     }
 }

@@ -2,7 +2,7 @@ package com.jitrace.app.exchange.webhook;
 
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
-import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -41,17 +41,17 @@ public class WebhookMessageQueue {
     }
 
     /** Adds a receiver that gets what {@link #add} is given, while its grantor holds. */
-    public Opened open(Grantor grantor, String label, String url) {
+    public Opened open(AccessGrantor grantor, String label, String url) {
         return open(grantor, Webhook.Source.SUBSCRIPTION, new WebhookForm(label, url, List.of()), 0);
     }
 
-    Opened open(Grantor grantor, Webhook.Source source, WebhookForm form, long afterEvent) {
+    Opened open(AccessGrantor grantor, Webhook.Source source, WebhookForm form, long afterEvent) {
         String id = insert(grantor, source, form, afterEvent);
         return new Opened(id, renewSecret(id));
     }
 
     /** Without a secret; returns its id. */
-    String insert(Grantor grantor, Webhook.Source source, WebhookForm form, long afterEvent) {
+    String insert(AccessGrantor grantor, Webhook.Source source, WebhookForm form, long afterEvent) {
         String id = idGenerator.next();
         webhookRepository.insert(id, source, form, afterEvent, clock.millis(), grantor);
         wakeAfterCommit();
@@ -68,7 +68,7 @@ public class WebhookMessageQueue {
     }
 
     /** Queues a message; false, and nothing is stored, when the receiver is switched off or deleted. */
-    public boolean add(String webhook, NewMessage message) {
+    public boolean add(String webhook, NewWebhookMessage message) {
         if (webhookRepository
                 .lock(webhook)
                 .filter(found -> found.state() == Webhook.State.ON)
@@ -82,7 +82,7 @@ public class WebhookMessageQueue {
 
     /** The number of messages that the receiver has yet to take. */
     public long pending(String webhook) {
-        return webhookMessageRepository.count(webhook, LoggedMessage.State.PENDING);
+        return webhookMessageRepository.count(webhook, WebhookLogEntry.State.PENDING);
     }
 
     void wakeAfterCommit() {

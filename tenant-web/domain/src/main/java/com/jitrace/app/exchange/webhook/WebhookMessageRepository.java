@@ -28,7 +28,7 @@ class WebhookMessageRepository {
         this.session = session;
     }
 
-    void add(String webhook, List<NewMessage> messages, long now) {
+    void add(String webhook, List<NewWebhookMessage> messages, long now) {
         Sql.insert(
                 session,
                 "INSERT INTO webhook_message (id, webhook_id, type, headers, body, due_at, created_at)",
@@ -67,7 +67,7 @@ class WebhookMessageRepository {
                                 row.getInt("attempts")));
     }
 
-    void tried(String id, WebhookAttempt attempt, LoggedMessage.State state, long dueAt) {
+    void tried(String id, WebhookAttempt attempt, WebhookLogEntry.State state, long dueAt) {
         Sql.of(
                         "UPDATE webhook_message SET state = ?, due_at = ?, attempts = attempts + 1 WHERE id = ?",
                         state.name(),
@@ -107,7 +107,7 @@ class WebhookMessageRepository {
         return count;
     }
 
-    long count(String webhook, LoggedMessage.State state) {
+    long count(String webhook, WebhookLogEntry.State state) {
         return Sql.of(
                         "SELECT COUNT(*) FROM webhook_message WHERE webhook_id = ? AND state = ? AND type <> ?",
                         webhook,
@@ -116,18 +116,18 @@ class WebhookMessageRepository {
                 .number(session);
     }
 
-    List<LoggedMessage> findInOrder(List<String> numbers) {
+    List<WebhookLogEntry> findInOrder(List<String> numbers) {
         return logged(SqlList.inOrder("number", numbers));
     }
 
-    private static Sql inStates(String webhook, List<LoggedMessage.State> states) {
+    private static Sql inStates(String webhook, List<WebhookLogEntry.State> states) {
         return Sql.of(
                 "webhook_id = ? AND state IN (?)",
                 Sql.ascii(webhook),
                 states.stream().map(Enum::name).toList());
     }
 
-    ListRows<String> numbers(String webhook, List<LoggedMessage.State> states, ListQuery query) {
+    ListRows<String> numbers(String webhook, List<WebhookLogEntry.State> states, ListQuery query) {
         SqlList list = new SqlList(
                         "number",
                         Sql.of(
@@ -141,16 +141,16 @@ class WebhookMessageRepository {
         return list.keys(session, query);
     }
 
-    private List<LoggedMessage> logged(Sql conditionAndOrder) {
+    private List<WebhookLogEntry> logged(Sql conditionAndOrder) {
         return Sql.of(
                         "SELECT number, id, type, state, created_at, due_at FROM webhook_message WHERE ?",
                         conditionAndOrder)
                 .list(
                         session,
-                        row -> new LoggedMessage(
+                        row -> new WebhookLogEntry(
                                 row.getString("id"),
                                 row.getString("type"),
-                                LoggedMessage.State.valueOf(row.getString("state")),
+                                WebhookLogEntry.State.valueOf(row.getString("state")),
                                 row.getLong("created_at"),
                                 row.getLong("due_at"),
                                 attempts(row.getLong("number"))));

@@ -4,10 +4,10 @@ import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.outbound.OutboundAnswer;
 import com.jitrace.app.outbound.OutboundException;
 import com.jitrace.app.outbound.OutboundGuard;
 import com.jitrace.app.outbound.OutboundRequest;
+import com.jitrace.app.outbound.OutboundResponse;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -28,7 +28,9 @@ class WebhookMessageSender {
     private static final int MERGED_MAX = 50;
 
     private record Call(
-            List<WebhookMessageRepository.Outgoing> messages, OutboundRequest request, Optional<ChatAccess> chat) {}
+            List<WebhookMessageRepository.Outgoing> messages,
+            OutboundRequest request,
+            Optional<ChatCredentials> chat) {}
 
     private record Leased(Call call, long until) {}
 
@@ -39,7 +41,7 @@ class WebhookMessageSender {
     private final WebhookSecretStore webhookSecretStore;
     private final OutboundGuard guard;
     private final EventPublisher eventPublisher;
-    private final ChatRepository chatRepository;
+    private final GroupChatRepository groupChatRepository;
     private final Clock clock;
     private final WebhookMessageRepository webhookMessageRepository;
     private final WebhookRepository webhookRepository;
@@ -50,7 +52,7 @@ class WebhookMessageSender {
             WebhookSecretStore webhookSecretStore,
             OutboundGuard guard,
             EventPublisher eventPublisher,
-            ChatRepository chatRepository,
+            GroupChatRepository groupChatRepository,
             Clock clock,
             WebhookMessageRepository webhookMessageRepository,
             WebhookRepository webhookRepository) {
@@ -58,7 +60,7 @@ class WebhookMessageSender {
         this.webhookSecretStore = webhookSecretStore;
         this.guard = guard;
         this.eventPublisher = eventPublisher;
-        this.chatRepository = chatRepository;
+        this.groupChatRepository = groupChatRepository;
         this.clock = clock;
         this.webhookMessageRepository = webhookMessageRepository;
         this.webhookRepository = webhookRepository;
@@ -87,7 +89,7 @@ class WebhookMessageSender {
     }
 
     /** Sends a message once and logs it; the webhook's state does not matter and does not change. */
-    WebhookAttempt test(OrganisationId organisation, Webhook webhook, NewMessage message) {
+    WebhookAttempt test(OrganisationId organisation, Webhook webhook, NewWebhookMessage message) {
         WebhookMessageRepository.Outgoing outgoing =
                 new WebhookMessageRepository.Outgoing(message.id(webhook.id()), message.body(), Map.of(), 0);
         WebhookAttempt attempt = post(databases.inTransaction(organisation, () -> call(webhook, List.of(outgoing))))
@@ -99,7 +101,7 @@ class WebhookMessageSender {
                 webhookMessageRepository.tried(
                         outgoing.id(),
                         attempt,
-                        attempt.succeeded() ? LoggedMessage.State.DELIVERED : LoggedMessage.State.FAILED,
+                        attempt.succeeded() ? WebhookLogEntry.State.DELIVERED : WebhookLogEntry.State.FAILED,
                         attempt.at());
             }
             return attempt;
@@ -121,7 +123,7 @@ class WebhookMessageSender {
         if (webhook.chat().isEmpty()) {
             return new Call(due, webhookSecretStore.signed(webhook, due.getFirst()), Optional.empty());
         }
-        ChatAccess chat = chatRepository.access(webhook).orElseThrow();
+        ChatCredentials chat = groupChatRepository.access(webhook).orElseThrow();
         List<String> texts =
                 due.stream().map(WebhookMessageRepository.Outgoing::body).toList();
         int count = chat.fitting(texts);
@@ -132,11 +134,11 @@ class WebhookMessageSender {
     private Tried post(Call call) {
         long at = clock.millis();
         try {
-            OutboundAnswer answer =
+            OutboundResponse answer =
                     guard.sendForExcerpt(call.request().limited(OutboundRequest.USUAL_TIMEOUT, ANSWER_BYTES_MAX));
             String text =
                     call.chat().map(chat -> chat.withoutSecrets(answer.text())).orElseGet(answer::text);
-            Optional<ChatFormat> format = call.chat().map(ChatAccess::format);
+            Optional<ChatFormat> format = call.chat().map(ChatCredentials::format);
             Optional<Duration> pause = format.flatMap(chat -> chat.askedPause(answer));
             String refusal = format.filter(chat -> chat.refuses(answer)).isPresent() ? "webhook.chat-refused" : "";
             return new Tried(
@@ -146,7 +148,7 @@ class WebhookMessageSender {
                             answer.status(),
                             pause.isPresent() ? "webhook.chat-too-fast" : refusal,
                             text.replaceAll("\\p{Cc}+", " ")),
-                    pause.isPresent() ? RetrySchedule.TOO_MANY_REQUESTS : answer.status(),
+                    pause.isPresent() ? WebhookRetrySchedule.TOO_MANY_REQUESTS : answer.status(),
                     pause.map(asked -> Long.toString(asked.toSeconds())).or(() -> answer.header("Retry-After")));
         } catch (OutboundException e) {
             return new Tried(
@@ -158,13 +160,13 @@ class WebhookMessageSender {
 
         if (tried.attempt().succeeded()) {
             messages.forEach(message -> webhookMessageRepository.tried(
-                    message.id(), tried.attempt(), LoggedMessage.State.DELIVERED, clock.millis()));
+                    message.id(), tried.attempt(), WebhookLogEntry.State.DELIVERED, clock.millis()));
             webhookRepository.noteDelivery(webhook.id(), clock.millis());
         } else {
             storeFailure(webhook, messages, tried);
         }
         if (webhook.chat().isPresent()) {
-            webhookRepository.pauseAtLeastUntil(webhook.id(), clock.millis() + ChatAccess.PAUSE.toMillis());
+            webhookRepository.pauseAtLeastUntil(webhook.id(), clock.millis() + ChatCredentials.PAUSE.toMillis());
         }
     }
 
@@ -172,26 +174,28 @@ class WebhookMessageSender {
         long now = clock.millis();
         int status = tried.status();
         long since = webhook.failingSince() == 0 ? now : webhook.failingSince();
-        Duration pause = RetrySchedule.ofReceiver(status, tried.retryAfter(), webhook.failures(), clock.instant());
+        Duration pause =
+                WebhookRetrySchedule.ofReceiver(status, tried.retryAfter(), webhook.failures(), clock.instant());
         webhookRepository.noteFailure(webhook.id(), since, now + pause.toMillis());
 
-        if (status == GONE || now - since >= RetrySchedule.FAILING_MAX.toMillis()) {
+        if (status == GONE || now - since >= WebhookRetrySchedule.FAILING_MAX.toMillis()) {
             failed.forEach(message ->
-                    webhookMessageRepository.tried(message.id(), tried.attempt(), LoggedMessage.State.PENDING, now));
+                    webhookMessageRepository.tried(message.id(), tried.attempt(), WebhookLogEntry.State.PENDING, now));
             switchOff(webhook, status == GONE ? Webhook.State.GONE : Webhook.State.FAILED);
             return;
         }
         for (WebhookMessageRepository.Outgoing message : failed) {
             // by the first one's id, so that messages which went as one return as one
-            Optional<Duration> retry = RetrySchedule.ofMessage(failed.getFirst().id(), message.attempts());
+            Optional<Duration> retry =
+                    WebhookRetrySchedule.ofMessage(failed.getFirst().id(), message.attempts());
             if (retry.isEmpty()) {
-                webhookMessageRepository.tried(message.id(), tried.attempt(), LoggedMessage.State.FAILED, now);
+                webhookMessageRepository.tried(message.id(), tried.attempt(), WebhookLogEntry.State.FAILED, now);
                 publish(webhook, WebhookFailed.Kind.GIVEN_UP);
             } else {
                 webhookMessageRepository.tried(
                         message.id(),
                         tried.attempt(),
-                        LoggedMessage.State.PENDING,
+                        WebhookLogEntry.State.PENDING,
                         now + retry.get().toMillis());
                 if (now - since >= NOTIFIED_AFTER.toMillis()) {
                     publish(webhook, WebhookFailed.Kind.FAILING);

@@ -1,8 +1,8 @@
 package com.jitrace.app.exchange.webhook;
 
 import com.jitrace.app.organisation.event.DomainEvent;
-import com.jitrace.app.organisation.grantor.Grantor;
-import com.jitrace.app.organisation.grantor.GrantorFactQueries;
+import com.jitrace.app.organisation.grantor.AccessGrantor;
+import com.jitrace.app.organisation.grantor.GrantorColumnQueries;
 import com.jitrace.app.organisation.notification.NotificationTopic;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
@@ -73,8 +73,8 @@ public class WebhookRepository {
     }
 
     /** Hands it to this grantor, and forgets its failures. */
-    void restart(String id, Grantor grantor) {
-        set(id, "?, failures = 0, failing_since = 0, paused_until = 0", GrantorFactQueries.assignments(grantor));
+    void restart(String id, AccessGrantor grantor) {
+        set(id, "?, failures = 0, failing_since = 0, paused_until = 0", GrantorColumnQueries.assignments(grantor));
     }
 
     void setEventNumber(String id, long number) {
@@ -117,10 +117,10 @@ public class WebhookRepository {
         Sql.of("DELETE FROM webhook WHERE id = ?", webhook).execute(session);
     }
 
-    void insert(String id, Webhook.Source source, WebhookForm form, long afterEvent, long now, Grantor grantor) {
+    void insert(String id, Webhook.Source source, WebhookForm form, long afterEvent, long now, AccessGrantor grantor) {
         Sql.of(
                         "INSERT INTO webhook (id, source, label, url, types, event_number, created_at, "
-                                + GrantorFactQueries.COLUMNS + ") VALUES (?, ?)",
+                                + GrantorColumnQueries.COLUMNS + ") VALUES (?, ?)",
                         List.of(
                                 id,
                                 source.name(),
@@ -129,7 +129,7 @@ public class WebhookRepository {
                                 String.join("\n", form.types()),
                                 afterEvent,
                                 now),
-                        GrantorFactQueries.values(grantor))
+                        GrantorColumnQueries.values(grantor))
                 .execute(session);
     }
 
@@ -169,7 +169,7 @@ public class WebhookRepository {
                 row.getString("label"),
                 row.getString("url"),
                 chat.isPresent() ? List.of() : types,
-                GrantorFactQueries.read(row),
+                GrantorColumnQueries.read(row),
                 Webhook.State.valueOf(row.getString("state")),
                 row.getLong("event_number"),
                 row.getInt("failures"),

@@ -52,12 +52,12 @@ public class WebhookResendService {
                 .map(found -> TESTS.work(() -> webhookMessageSender.test(self, found, testMessage(found))));
     }
 
-    private NewMessage testMessage(Webhook webhook) {
+    private NewWebhookMessage testMessage(Webhook webhook) {
         String key = unitOfWork.newId();
         return webhook.chat()
                 .map(chat -> chats.test(webhook.id(), chat, key))
-                .orElseGet(() ->
-                        NewMessage.of(new StoredEvent(0, WebhookMessageRepository.TEST, key, unitOfWork.now(), "{}")));
+                .orElseGet(() -> NewWebhookMessage.of(
+                        new StoredEvent(0, WebhookMessageRepository.TEST, key, unitOfWork.now(), "{}")));
     }
 
     /** Returns the number of messages that were queued. */

@@ -3,9 +3,9 @@ package com.jitrace.app.exchange.webhook;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventLog;
-import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.outbound.OutboundGuard;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -34,7 +34,7 @@ public class WebhookService {
     private final WebhookMessageQueue webhookMessageQueue;
     private final OutboundGuard guard;
     private final EventLog eventLog;
-    private final ChatRepository chatRepository;
+    private final GroupChatRepository groupChatRepository;
     private final Clock clock;
     private final WebhookRepository webhookRepository;
     private final WebhookMessageRepository webhookMessageRepository;
@@ -45,7 +45,7 @@ public class WebhookService {
             WebhookMessageQueue webhookMessageQueue,
             OutboundGuard guard,
             EventLog eventLog,
-            ChatRepository chatRepository,
+            GroupChatRepository groupChatRepository,
             Clock clock,
             WebhookRepository webhookRepository,
             WebhookMessageRepository webhookMessageRepository) {
@@ -53,7 +53,7 @@ public class WebhookService {
         this.webhookMessageQueue = webhookMessageQueue;
         this.guard = guard;
         this.eventLog = eventLog;
-        this.chatRepository = chatRepository;
+        this.groupChatRepository = groupChatRepository;
         this.clock = clock;
         this.webhookRepository = webhookRepository;
         this.webhookMessageRepository = webhookMessageRepository;
@@ -61,7 +61,7 @@ public class WebhookService {
 
     /** It gets the events from now on. */
     public Outcome add(WebhookForm form) {
-        SignedIn admin = webhookUpdater.administrator();
+        SignedInUser admin = webhookUpdater.administrator();
         Optional<NotSaved> fault = fault(form);
         if (fault.isPresent()) {
             return fault.get();
@@ -75,17 +75,17 @@ public class WebhookService {
 
     /** It gets the notifications from now on. */
     public Outcome add(ChatForm form) {
-        SignedIn admin = webhookUpdater.administrator();
+        SignedInUser admin = webhookUpdater.administrator();
         Optional<NotSaved> fault = addressFault(form.url()).or(form::fault);
         if (fault.isPresent()) {
             return fault.get();
         }
-        ChatAccess access = new ChatAccess(form.settings().format(), form.url(), form.signingSecret());
+        ChatCredentials access = new ChatCredentials(form.settings().format(), form.url(), form.signingSecret());
         WebhookForm shown = form.asWebhook(access);
         return webhookUpdater
                 .<Outcome>add(admin, shown, grantor -> {
                     String id = webhookMessageQueue.insert(grantor, Webhook.Source.SUBSCRIPTION, shown, 0);
-                    chatRepository.store(id, form.settings(), access);
+                    groupChatRepository.store(id, form.settings(), access);
                     return new Added(id, "");
                 })
                 .orElse(new NotSaved("", "webhook.too-many"));
@@ -93,7 +93,7 @@ public class WebhookService {
 
     /** The user takes the webhook over, and its pending messages are tried at once. */
     public Optional<NotSaved> change(String id, WebhookForm form) {
-        SignedIn admin = webhookUpdater.administrator();
+        SignedInUser admin = webhookUpdater.administrator();
         return formatFault(admin, id, Optional.empty())
                 .or(() -> fault(form))
                 .or(() -> replace(admin, id, webhook -> form));
@@ -101,7 +101,7 @@ public class WebhookService {
 
     /** The same for a chat. Pending messages keep their language. */
     public Optional<NotSaved> change(String id, ChatForm form) {
-        SignedIn admin = webhookUpdater.administrator();
+        SignedInUser admin = webhookUpdater.administrator();
         boolean keepsAddress = form.url().isEmpty()
                 || webhookUpdater
                         .find(admin, id)
@@ -111,20 +111,20 @@ public class WebhookService {
                 .or(() -> keepsAddress ? Optional.empty() : addressFault(form.url()))
                 .or(form::fault)
                 .or(() -> replace(admin, id, webhook -> {
-                    ChatAccess stored = chatRepository.access(webhook).orElseThrow();
-                    ChatAccess access = new ChatAccess(
+                    ChatCredentials stored = groupChatRepository.access(webhook).orElseThrow();
+                    ChatCredentials access = new ChatCredentials(
                             stored.format(),
                             keepsAddress ? stored.address() : form.url(),
                             keepsAddress && form.signingSecret().isEmpty()
                                     ? stored.signingSecret()
                                     : form.signingSecret());
-                    chatRepository.store(id, form.settings(), access);
+                    groupChatRepository.store(id, form.settings(), access);
                     return form.asWebhook(access);
                 }));
     }
 
     /** A format never changes, because the address and the pending messages belong to it. */
-    private Optional<NotSaved> formatFault(SignedIn admin, String id, Optional<ChatFormat> format) {
+    private Optional<NotSaved> formatFault(SignedInUser admin, String id, Optional<ChatFormat> format) {
         return webhookUpdater
                 .find(admin, id)
                 .filter(webhook -> !webhook.chat().map(ChatSettings::format).equals(format))
@@ -132,8 +132,8 @@ public class WebhookService {
     }
 
     /** @param change runs in the transaction */
-    private Optional<NotSaved> replace(SignedIn admin, String id, Function<Webhook, WebhookForm> change) {
-        Grantor grantor = webhookUpdater.grantor(admin);
+    private Optional<NotSaved> replace(SignedInUser admin, String id, Function<Webhook, WebhookForm> change) {
+        AccessGrantor grantor = webhookUpdater.grantor(admin);
         boolean found = webhookUpdater
                 .apply(admin, id, SecurityEvent.Kind.WEBHOOK_CHANGED, webhook -> {
                     WebhookForm form = change.apply(webhook);
@@ -159,8 +159,8 @@ public class WebhookService {
 
     /** The user takes the webhook over, and it goes on where it stopped. False when it does not exist. */
     public boolean switchOn(String id) {
-        SignedIn admin = webhookUpdater.administrator();
-        Grantor grantor = webhookUpdater.grantor(admin);
+        SignedInUser admin = webhookUpdater.administrator();
+        AccessGrantor grantor = webhookUpdater.grantor(admin);
         return webhookUpdater
                 .apply(admin, id, SecurityEvent.Kind.WEBHOOK_CHANGED, webhook -> {
                     webhookRepository.setState(id, Webhook.State.ON);
@@ -169,7 +169,7 @@ public class WebhookService {
                 .isPresent();
     }
 
-    private long restart(Grantor grantor, Webhook webhook) {
+    private long restart(AccessGrantor grantor, Webhook webhook) {
         webhookRepository.restart(webhook.id(), grantor);
         return webhookMessageRepository.requeuePending(webhook.id(), clock.millis());
     }
@@ -185,7 +185,7 @@ public class WebhookService {
 
     /** The new secret; the old one signs beside it for a day. Empty for a chat, whose secret comes from its service. */
     public Optional<String> rotateSecret(String id) {
-        SignedIn admin = webhookUpdater.administrator();
+        SignedInUser admin = webhookUpdater.administrator();
         return webhookUpdater
                 .find(admin, id)
                 .filter(webhook -> webhook.chat().isEmpty())

@@ -2,9 +2,9 @@ package com.jitrace.app.exchange.webhook;
 
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
-import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -41,19 +41,19 @@ class WebhookUpdater {
     }
 
     /** A webhook gives the organisation's data away, so an open browser alone is not enough. */
-    SignedIn administrator() {
-        SignedIn admin = teamService.leader();
+    SignedInUser administrator() {
+        SignedInUser admin = teamService.leader();
         RequestOrigin.requireRecentFactor();
         return admin;
     }
 
-    Grantor grantor(SignedIn admin) {
+    AccessGrantor grantor(SignedInUser admin) {
         return grantorQueries.required(admin);
     }
 
     /** Empty when the organisation has the most webhooks already. */
-    <T> Optional<T> add(SignedIn admin, WebhookForm form, Function<Grantor, T> insert) {
-        Grantor grantor = grantor(admin);
+    <T> Optional<T> add(SignedInUser admin, WebhookForm form, Function<AccessGrantor, T> insert) {
+        AccessGrantor grantor = grantor(admin);
         return databases.inTransaction(admin.organisation(), () -> {
             if (webhookRepository.lockAndCount() >= WebhookService.WEBHOOKS_MAX) {
                 return Optional.empty();
@@ -66,12 +66,12 @@ class WebhookUpdater {
         });
     }
 
-    Optional<Webhook> find(SignedIn admin, String id) {
+    Optional<Webhook> find(SignedInUser admin, String id) {
         return databases.inTransaction(admin.organisation(), () -> webhookMessageQueue.find(id));
     }
 
     /** Empty when there is no such webhook. The log names the host that it has afterwards. */
-    <T> Optional<T> apply(SignedIn admin, String id, SecurityEvent.Kind kind, Function<Webhook, T> change) {
+    <T> Optional<T> apply(SignedInUser admin, String id, SecurityEvent.Kind kind, Function<Webhook, T> change) {
         return databases.inTransaction(
                 admin.organisation(),
                 () -> webhookRepository.lock(id).map(webhook -> {

@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.webhook;
 
 import com.jitrace.app.organisation.background.BackgroundWork;
-import com.jitrace.app.organisation.background.NextTurn;
+import com.jitrace.app.organisation.background.NextWorkTurn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkTurn;
 import com.jitrace.app.organisation.event.EventLog;
@@ -65,7 +65,7 @@ class WebhookWorker implements BackgroundWork {
 
     /** The webhook is chosen by chance, so that a long backlog of one does not hold up the others. */
     @Override
-    public NextTurn takeTurn(WorkTurn turn) {
+    public NextWorkTurn takeTurn(WorkTurn turn) {
         OrganisationId organisation = turn.organisation();
         List<String> ready =
                 databases.readOnly(organisation, () -> dueWebhookTask.times(organisation)).entrySet().stream()
@@ -73,7 +73,7 @@ class WebhookWorker implements BackgroundWork {
                         .map(Map.Entry::getKey)
                         .toList();
         if (ready.isEmpty()) {
-            return NextTurn.WHEN_WOKEN;
+            return NextWorkTurn.WHEN_WOKEN;
         }
         String id = ready.get(random.nextInt(ready.size()));
         if (running.add(id)) {
@@ -87,7 +87,7 @@ class WebhookWorker implements BackgroundWork {
                 running.remove(id);
             }
         }
-        return NextTurn.AT_ONCE;
+        return NextWorkTurn.AT_ONCE;
     }
 
     /** @param beforeCall runs before the receiver is called, which may take long */
@@ -107,9 +107,9 @@ class WebhookWorker implements BackgroundWork {
 
     private void collect(OrganisationId organisation, Webhook webhook) {
         List<StoredEvent> events = eventLog.after(organisation, webhook.eventNumber(), Set.of(), EVENTS_PER_STEP_MAX);
-        List<NewMessage> messages = events.stream()
+        List<NewWebhookMessage> messages = events.stream()
                 .filter(event -> webhook.wants(event.type()))
-                .map(NewMessage::of)
+                .map(NewWebhookMessage::of)
                 .toList();
         if (!events.isEmpty()) {
             ifUnchanged(organisation, webhook, () -> {

@@ -2,10 +2,10 @@ package com.jitrace.app.extension.editing;
 
 import com.ibm.icu.util.ULocale;
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.text.DayParser;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.WrittenDay;
-import com.jitrace.app.text.WrittenNumber;
-import com.jitrace.app.text.WrittenYesNo;
+import com.jitrace.app.text.NumberParser;
+import com.jitrace.app.text.YesNoParser;
 import com.jitrace.spi.Unit;
 import com.jitrace.spi.packfile.Fact;
 import com.jitrace.spi.packfile.FactType;
@@ -69,12 +69,12 @@ public record OperandReader(RuleWording wording) {
                                 .orElse(""));
             case DAY ->
                 only(
-                        WrittenDay.meanings(typed).stream()
+                        DayParser.meanings(typed).stream()
                                 .filter(day -> day.first().equals(day.last()))
                                 .map(day -> day.first().toString()),
                         typed);
             case YES_NO ->
-                WrittenYesNo.read(typed).map(yes -> yes ? "yes" : "no").orElse(typed);
+                YesNoParser.read(typed).map(yes -> yes ? "yes" : "no").orElse(typed);
             case CHOICE -> choice(fact, typed).orElse(typed);
             case COUNTRY -> country(typed);
             case REGION -> Regions.read(typed).orElse(typed);
@@ -104,7 +104,7 @@ public record OperandReader(RuleWording wording) {
         return typed.matches("-?[0-9]{1,18}(\\.[0-9]{1,9})?")
                 ? typed
                 : only(
-                        WrittenNumber.converted(typed, unit).stream()
+                        NumberParser.converted(typed, unit).stream()
                                 .map(number -> number.stripTrailingZeros().toPlainString()),
                         typed);
     }

@@ -49,8 +49,8 @@ public final class PackFileEdits {
 
     private PackFileEdits() {}
 
-    static Edited field(PackFile file, FieldInput input) {
-        String id = TypedNames.id(
+    static Edited field(PackFile file, CustomFieldInput input) {
+        String id = PackFileIdGenerator.id(
                 input.id(),
                 input.label(),
                 "field",
@@ -81,7 +81,7 @@ public final class PackFileEdits {
     }
 
     static Edited step(PackFile file, OwnStepInput input) {
-        String id = TypedNames.id(
+        String id = PackFileIdGenerator.id(
                 input.id(),
                 input.label(),
                 "step",
@@ -90,7 +90,8 @@ public final class PackFileEdits {
         Optional<StepDefinition> known = file.step(id);
         StepDefinition step = new StepDefinition(
                 id,
-                TypedNames.text(input.label(), known.map(StepDefinition::label).orElse(LocalizedText.EMPTY)),
+                PackFileIdGenerator.text(
+                        input.label(), known.map(StepDefinition::label).orElse(LocalizedText.EMPTY)),
                 input.afterSale(),
                 input.endedBy(),
                 known.map(StepDefinition::fields).orElse(List.of()),
@@ -104,11 +105,11 @@ public final class PackFileEdits {
     }
 
     static Edited fileKind(PackFile file, FileKindInput input) {
-        String id = TypedNames.id(
+        String id = PackFileIdGenerator.id(
                 input.id(), input.label(), "file", one -> file.fileKind(one).isPresent());
         FileKind kind = new FileKind(
                 id,
-                TypedNames.text(
+                PackFileIdGenerator.text(
                         input.label(), file.fileKind(id).map(FileKind::label).orElse(LocalizedText.EMPTY)),
                 input.closed(),
                 input.certificate(),
@@ -119,7 +120,7 @@ public final class PackFileEdits {
 
     /** @param published whose ids stay taken, because they are the codes of refusals and findings */
     static Edited rule(PackFile file, PackFile published, RuleInput input) {
-        String id = TypedNames.id(
+        String id = PackFileIdGenerator.id(
                 input.id(),
                 input.text(),
                 "rule",
@@ -131,7 +132,8 @@ public final class PackFileEdits {
                 input.when(),
                 input.require(),
                 input.effect(),
-                TypedNames.text(input.text(), known.map(RuleDefinition::text).orElse(LocalizedText.EMPTY)),
+                PackFileIdGenerator.text(
+                        input.text(), known.map(RuleDefinition::text).orElse(LocalizedText.EMPTY)),
                 known.map(RuleDefinition::arguments).orElse(List.of()));
         return new Edited(file.withRules(put(file.rules(), rule, RuleDefinition::id)), id);
     }

@@ -39,7 +39,7 @@ public class RuleSetDraftService {
     }
 
     /** A field of products or lots applies at once, unless only the draft has it. */
-    public SaveResult saveField(FieldInput input) {
+    public SaveResult saveField(CustomFieldInput input) {
         if (!input.faults().isEmpty()) {
             return new SaveResult.NotStored(input.faults());
         }

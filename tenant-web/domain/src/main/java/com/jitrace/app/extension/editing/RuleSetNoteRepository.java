@@ -1,7 +1,7 @@
 package com.jitrace.app.extension.editing;
 
-import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.sync.document.CommitmentFactory;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.OutboxRepository;
@@ -21,7 +21,7 @@ import java.util.Optional;
 class RuleSetNoteRepository {
     record Sent(String commitment, long outboxId) {}
 
-    private final ChainRules rules;
+    private final ChainRulesVersion rules;
     private final CommitmentFactory commitmentFactory;
     private final Outbox outbox;
     private final ChainGateway chain;
@@ -29,7 +29,7 @@ class RuleSetNoteRepository {
 
     @Inject
     RuleSetNoteRepository(
-            ChainRules rules,
+            ChainRulesVersion rules,
             CommitmentFactory commitmentFactory,
             Outbox outbox,
             ChainGateway chain,
@@ -45,7 +45,7 @@ class RuleSetNoteRepository {
         return rules.haveNotes();
     }
 
-    Sent send(SignedIn who, String party, int version, String content) {
+    Sent send(SignedInUser who, String party, int version, String content) {
         String commitment = commitmentFactory.createCommitment(CanonicalJson.EMPTY
                 .with(
                         "packFile",

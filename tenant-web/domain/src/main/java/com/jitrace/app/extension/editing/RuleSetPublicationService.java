@@ -4,7 +4,7 @@ import com.jitrace.app.extension.ruleset.RuleSetRepository;
 import com.jitrace.app.extension.ruleset.RuleSetVersion;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.JobRequest;
 import com.jitrace.app.organisation.job.JobService;
@@ -55,7 +55,7 @@ public class RuleSetPublicationService {
 
     /** The version applies when its note is final; one that changes only fields of products and lots applies at once. */
     public SaveResult publish() {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         String party = organisationDirectory.brandParty(who.organisation());
         return unitOfWork.inTransaction(() -> {
             RuleSetRepository.StoredDraft stored = ruleSets.lockDraft();

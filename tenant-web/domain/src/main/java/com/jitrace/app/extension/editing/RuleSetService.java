@@ -1,6 +1,6 @@
 package com.jitrace.app.extension.editing;
 
-import com.jitrace.app.extension.ruleset.DryRunResult;
+import com.jitrace.app.extension.ruleset.RuleDryRunResult;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
 import com.jitrace.app.extension.ruleset.RuleSetVersion;
 import com.jitrace.app.organisation.account.Allowed;
@@ -25,7 +25,7 @@ public class RuleSetService {
     public record Overview(
             PackFile published,
             Optional<PackFile> draft,
-            Optional<DryRunResult> dryRun,
+            Optional<RuleDryRunResult> dryRun,
             List<RuleSetVersion> versions) {
         /** What the forms change. */
         public PackFile edited() {
@@ -58,7 +58,7 @@ public class RuleSetService {
             return new Overview(
                     ruleSets.newest().map(RuleSetRepository.StoredFile::file).orElse(PackFile.EMPTY),
                     draft.file(),
-                    DryRunResult.parse(draft.dryRun()),
+                    RuleDryRunResult.parse(draft.dryRun()),
                     ruleSets.versions(VERSIONS_MAX));
         });
     }

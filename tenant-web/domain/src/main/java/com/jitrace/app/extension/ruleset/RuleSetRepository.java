@@ -97,7 +97,7 @@ public class RuleSetRepository {
                 .execute(session);
     }
 
-    public void storeDryRun(DryRunResult result) {
+    public void storeDryRun(RuleDryRunResult result) {
         Sql.of("UPDATE rule_set SET dry_run = ? WHERE number = 0", result.json())
                 .execute(session);
     }

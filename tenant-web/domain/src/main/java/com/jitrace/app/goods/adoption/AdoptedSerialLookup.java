@@ -62,7 +62,7 @@ public class AdoptedSerialLookup {
         return index.adoption(item.ref())
                 .flatMap(adoption -> anchorLeaf(adoption).map(leaf -> {
                     int block = item.index() / SerialSecret.BLOCK_SERIALS;
-                    SerialLeaves leaves = new SerialLeaves(
+                    SerialMerkleLeaves leaves = new SerialMerkleLeaves(
                             serialTextReader.secret(item.brand()).orElseThrow(),
                             adoption,
                             block,

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.adoption;
 
-import com.jitrace.app.goods.serial.store.IndexEntry;
+import com.jitrace.app.goods.serial.store.SerialIndexEntry;
 import com.jitrace.app.goods.serial.store.SerialSecret;
 import java.io.Closeable;
 import java.io.IOException;
@@ -39,7 +39,7 @@ final class HashPartitioner implements Closeable {
         return parts.size();
     }
 
-    void add(IndexEntry entry) throws IOException {
+    void add(SerialIndexEntry entry) throws IOException {
         HashPart part = parts.get((int) Math.unsignedMultiplyHigh(entry.high(), parts.size()));
         ByteBuffer page = part.last().putLong(entry.high()).putInt(entry.low()).putInt(entry.item());
         if (!page.hasRemaining()) {
@@ -50,9 +50,9 @@ final class HashPartitioner implements Closeable {
     }
 
     /** Call it after the last {@link #add}. It ends early at a repeated hash, because only repetitions can make a part too large. */
-    List<IndexEntry> read(int number) throws IOException {
+    List<SerialIndexEntry> read(int number) throws IOException {
         HashPart part = parts.get(number);
-        List<IndexEntry> entries = new ArrayList<>();
+        List<SerialIndexEntry> entries = new ArrayList<>();
         for (long position : part.pages()) {
             addAll(
                     ByteBuffer.wrap(
@@ -66,17 +66,17 @@ final class HashPartitioner implements Closeable {
         return entries;
     }
 
-    private static boolean hasRepeatedHash(List<IndexEntry> entries) {
+    private static boolean hasRepeatedHash(List<SerialIndexEntry> entries) {
         return entries.stream()
-                        .map(one -> new IndexEntry(one.high(), one.low(), 0))
+                        .map(one -> new SerialIndexEntry(one.high(), one.low(), 0))
                         .distinct()
                         .count()
                 < entries.size();
     }
 
-    private static void addAll(ByteBuffer page, List<IndexEntry> entries) {
+    private static void addAll(ByteBuffer page, List<SerialIndexEntry> entries) {
         while (page.hasRemaining()) {
-            entries.add(new IndexEntry(page.getLong(), page.getInt(), page.getInt()));
+            entries.add(new SerialIndexEntry(page.getLong(), page.getInt(), page.getInt()));
         }
     }
 

@@ -29,27 +29,27 @@ public class SerialAdoptionService {
     public static final String TAKEN = "serials.taken";
 
     private final UnitOfWork unitOfWork;
-    private final AdoptionRights rights;
-    private final AdoptionWriter writer;
+    private final SerialAdoptionRights serialAdoptionRights;
+    private final SerialAdoptionWriter serialAdoptionWriter;
     private final CodeLookup codeLookup;
     private final CodeBatchRepository codeBatchRepository;
 
     @Inject
     SerialAdoptionService(
             UnitOfWork unitOfWork,
-            AdoptionRights rights,
-            AdoptionWriter writer,
+            SerialAdoptionRights serialAdoptionRights,
+            SerialAdoptionWriter serialAdoptionWriter,
             CodeLookup codeLookup,
             CodeBatchRepository codeBatchRepository) {
         this.unitOfWork = unitOfWork;
-        this.rights = rights;
-        this.writer = writer;
+        this.serialAdoptionRights = serialAdoptionRights;
+        this.serialAdoptionWriter = serialAdoptionWriter;
         this.codeLookup = codeLookup;
         this.codeBatchRepository = codeBatchRepository;
     }
 
     /** @param serials best in the order in which they are packed; a fault counts them from 1 */
-    public SaveResult adopt(String gtin, SerialForm form, List<String> serials) {
+    public SaveResult adopt(String gtin, SerialListOptions form, List<String> serials) {
         if (serials.size() > SERIALS_MAX) {
             return SaveResult.NotStored.of("", "serials.too-many", SERIALS_MAX);
         }
@@ -63,11 +63,11 @@ public class SerialAdoptionService {
     }
 
     /** Throws {@link AdoptionRefusedException}. */
-    SerialList begin(String gtin, SerialForm form) {
-        AdoptionRights.Right right = rights.of(gtin);
+    SerialList begin(String gtin, SerialListOptions form) {
+        SerialAdoptionRights.Right right = serialAdoptionRights.of(gtin);
         Set<String> batches = Set.copyOf(unitOfWork.readDatabaseOf(right.brand(), codeBatchRepository::refs));
         return new SerialList(
-                rights,
+                serialAdoptionRights,
                 right,
                 form,
                 code -> batches.contains(code.ref()) && codeLookup.locate(code).isPresent());
@@ -76,14 +76,14 @@ public class SerialAdoptionService {
     /** @param lists of one brand */
     SaveResult adopt(List<SerialList> lists) {
         OrganisationId brand = lists.getFirst().right.brand();
-        SerialSecret secret = writer.secret(brand);
+        SerialSecret secret = serialAdoptionWriter.secret(brand);
         Map<SerialAdoption, SerialList> drafts = new LinkedHashMap<>();
-        lists.forEach(list -> drafts.put(writer.draft(list.right, list.form, list.count()), list));
+        lists.forEach(list -> drafts.put(serialAdoptionWriter.draft(list.right, list.form, list.count()), list));
         try {
-            List<Long> issues = writer.alone(
+            List<Long> issues = serialAdoptionWriter.alone(
                     brand,
                     () -> drafts.entrySet().stream()
-                            .map(one -> writer.write(
+                            .map(one -> serialAdoptionWriter.write(
                                     secret,
                                     one.getKey(),
                                     one.getValue().right,

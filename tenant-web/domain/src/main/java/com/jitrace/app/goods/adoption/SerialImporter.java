@@ -1,27 +1,27 @@
 package com.jitrace.app.goods.adoption;
 
 import com.jitrace.app.goods.catalogue.Gtin;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.store.SerialIndexRepository;
 import com.jitrace.app.goods.serial.store.SerialTextReader;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.importing.Importer;
-import com.jitrace.app.organisation.importing.RowChange;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.CellValueKind;
 import com.jitrace.app.table.ColumnHeader;
-import com.jitrace.app.table.FieldFile;
-import com.jitrace.app.table.FieldFile.FieldRow;
-import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.ImportTableLimits;
+import com.jitrace.app.table.MappedTable;
+import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTableException;
-import com.jitrace.app.table.ValueKind;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.table.VoidedRowMark;
+import com.jitrace.app.text.LocalisableMessage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -40,16 +40,16 @@ public class SerialImporter implements Importer {
     public static final String KIND = "serials";
 
     static final String SERIAL = "serial";
-    static final FileField SERIAL_FIELD = FileField.of(
+    static final ImportField SERIAL_FIELD = ImportField.of(
                     SERIAL, ColumnHeader.SERIAL, ColumnHeader.CODE, ColumnHeader.OTHER_CODE, ColumnHeader.LINK)
-            .holding(ValueKind.NEW_IDENTIFIER)
+            .holding(CellValueKind.NEW_IDENTIFIER)
             .required();
 
     private static final String GTIN = "gtin";
     private static final String WITH_GTIN = "withGtin";
     private static final String RANDOM = "random";
     private static final int PRODUCTS_MAX = 500;
-    private static final List<FileField> FIELDS = List.of(SERIAL_FIELD, FileField.of(GTIN, ColumnHeader.GTIN));
+    private static final List<ImportField> FIELDS = List.of(SERIAL_FIELD, ImportField.of(GTIN, ColumnHeader.GTIN));
 
     private final UnitOfWork unitOfWork;
     private final SerialAdoptionService serialAdoptionService;
@@ -69,7 +69,7 @@ public class SerialImporter implements Importer {
     }
 
     /** @param gtin for rows that name none, or "" */
-    public static ImportOptions options(String gtin, SerialForm form) {
+    public static ImportOptions options(String gtin, SerialListOptions form) {
         return ImportOptions.of(GTIN, gtin).with(WITH_GTIN, form.withGtin()).with(RANDOM, form.random());
     }
 
@@ -85,17 +85,17 @@ public class SerialImporter implements Importer {
 
     @Override
     public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
-        return TableKind.of(SerialAdoptionService.SERIALS_MAX, FIELDS).read(bytes);
+        return ImportTableLimits.of(SerialAdoptionService.SERIALS_MAX, FIELDS).read(bytes);
     }
 
     @Override
-    public List<FileField> fields(Table table, ImportOptions options) {
+    public List<ImportField> fields(Table table, ImportOptions options) {
         return FIELDS;
     }
 
     @Override
-    public Set<RowMark> marks(FieldFile file, ImportOptions options) {
-        return Stream.concat(RowMark.OF_GOODS.stream(), Stream.of(RowMark.MANY, RowMark.WITHDRAWN))
+    public Set<VoidedRowMark> marks(MappedTable file, ImportOptions options) {
+        return Stream.concat(VoidedRowMark.OF_GOODS.stream(), Stream.of(VoidedRowMark.MANY, VoidedRowMark.WITHDRAWN))
                 .collect(Collectors.toSet());
     }
 
@@ -105,7 +105,7 @@ public class SerialImporter implements Importer {
     }
 
     @Override
-    public Importer.Writer check(FileCheck check) throws UnreadableTableException {
+    public Importer.Writer check(ImportFileCheck check) throws UnreadableTableException {
         Map<String, List<FieldRow>> byGtin = check.wholeRows().stream()
                 .collect(Collectors.groupingBy(
                         row -> gtin(row, check.options()), LinkedHashMap::new, Collectors.toList()));
@@ -124,7 +124,7 @@ public class SerialImporter implements Importer {
         if (lists.stream().map(list -> list.right.brand()).distinct().count() > 1) {
             throw new UnreadableTableException("serials.one-brand");
         }
-        check.note(Sentence.of(check.options().isSet(RANDOM) ? "serials.as-random" : "serials.as-guessable"));
+        check.note(LocalisableMessage.of(check.options().isSet(RANDOM) ? "serials.as-random" : "serials.as-guessable"));
         // the serials go into the brand's database, which may not be the one that has the file
         return run -> serialAdoptionService.adopt(lists);
     }
@@ -132,15 +132,18 @@ public class SerialImporter implements Importer {
     private static String gtin(FieldRow row, ImportOptions options) {
         String typed = row.text(GTIN).isEmpty() ? options.text(GTIN) : row.text(GTIN);
         return typed.isEmpty()
-                ? LabelText.printed(row.text(SERIAL)).map(PrintedSerial::gtin).orElse("")
+                ? ScannedLabelText.printed(row.text(SERIAL))
+                        .map(PrintedSerial::gtin)
+                        .orElse("")
                 : Gtin.read(typed).map(Gtin::value).orElse("");
     }
 
     private SerialList readProduct(
-            FileCheck check, String gtin, List<FieldRow> rows, Map<PrintedSerial, Integer> firstLines) {
+            ImportFileCheck check, String gtin, List<FieldRow> rows, Map<PrintedSerial, Integer> firstLines) {
         SerialList list = serialAdoptionService.begin(
                 gtin,
-                new SerialForm(check.options().isSet(WITH_GTIN), check.options().isSet(RANDOM)));
+                new SerialListOptions(
+                        check.options().isSet(WITH_GTIN), check.options().isSet(RANDOM)));
         Map<PrintedSerial, FieldRow> serials = new LinkedHashMap<>();
         for (FieldRow row : rows) {
             check.progress(firstLines.size());
@@ -171,11 +174,11 @@ public class SerialImporter implements Importer {
                 .filter(row ->
                         row.text(SERIAL).contains("://") && row.text(SERIAL).contains("#"))
                 .findFirst()
-                .ifPresent(row -> check.noteOnce(Sentence.of("serials.behind-hash", row.line())));
+                .ifPresent(row -> check.noteOnce(LocalisableMessage.of("serials.behind-hash", row.line())));
         serials.forEach((serial, row) -> check.row(
                 row.line(),
-                RowChange.RowEffect.ADD,
-                () -> RowChange.of(serial.text())
+                ImportRowChange.RowEffect.ADD,
+                () -> ImportRowChange.of(serial.text())
                         .with(GTIN, gtin + " · " + list.right.product().name())));
         return list;
     }

@@ -3,8 +3,8 @@ package com.jitrace.app.goods.adoption;
 import com.jitrace.app.goods.code.CommitmentTree;
 import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.SerialRow;
-import com.jitrace.app.goods.serial.store.IndexEntry;
 import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
+import com.jitrace.app.goods.serial.store.SerialIndexEntry;
 import com.jitrace.app.goods.serial.store.SerialSecret;
 import com.jitrace.app.goods.serial.store.SerialTextReader;
 import com.jitrace.app.organisation.job.JobHandler;
@@ -48,18 +48,18 @@ class SerialIndexJob implements JobHandler {
     }
 
     private final Databases databases;
-    private final AdoptionWriter writer;
+    private final SerialAdoptionWriter serialAdoptionWriter;
     private final SerialTextReader serialTextReader;
     private final SerialAdoptionRepository serialAdoptionRepository;
 
     @Inject
     SerialIndexJob(
             Databases databases,
-            AdoptionWriter writer,
+            SerialAdoptionWriter serialAdoptionWriter,
             SerialTextReader serialTextReader,
             SerialAdoptionRepository serialAdoptionRepository) {
         this.databases = databases;
-        this.writer = writer;
+        this.serialAdoptionWriter = serialAdoptionWriter;
         this.serialTextReader = serialTextReader;
         this.serialAdoptionRepository = serialAdoptionRepository;
     }
@@ -91,11 +91,12 @@ class SerialIndexJob implements JobHandler {
     }
 
     private void index(JobRun run, SerialAdoption adoption) throws IOException {
-        Function<String, byte[]> hasher = writer.secret(run.organisation()).hasher();
+        Function<String, byte[]> hasher =
+                serialAdoptionWriter.secret(run.organisation()).hasher();
         try (HashPartitioner parts = new HashPartitioner(adoption.count())) {
             eachBlock(run, adoption, Phase.HASH, (number, serials) -> {
                 for (int at = 0; at < serials.size(); at++) {
-                    parts.add(IndexEntry.of(
+                    parts.add(SerialIndexEntry.of(
                             hasher.apply(serials.get(at).text()), number * SerialSecret.BLOCK_SERIALS + at));
                 }
             });
@@ -108,25 +109,25 @@ class SerialIndexJob implements JobHandler {
         }
     }
 
-    private void indexPart(JobRun run, SerialAdoption adoption, int part, List<IndexEntry> entries) {
+    private void indexPart(JobRun run, SerialAdoption adoption, int part, List<SerialIndexEntry> entries) {
         databases.inTransaction(run.organisation(), () -> {
             run.passPointOfNoReturn();
-            writer.index(run.organisation(), adoption, entries);
+            serialAdoptionWriter.index(run.organisation(), adoption, entries);
             serialAdoptionRepository.indexed(adoption.ref(), part + 1);
             return true;
         });
     }
 
     private void commit(JobRun run, SerialAdoption adoption) throws IOException, InterruptedException {
-        SerialSecret secret = writer.secret(run.organisation());
+        SerialSecret secret = serialAdoptionWriter.secret(run.organisation());
         List<Hash> roots = new ArrayList<>();
         eachBlock(
                 run,
                 adoption,
                 Phase.COMMIT_SERIALS,
-                (number, serials) -> roots.add(new SerialLeaves(secret, adoption, number, serials).root()));
+                (number, serials) -> roots.add(new SerialMerkleLeaves(secret, adoption, number, serials).root()));
         CommitmentTree codes = databases
-                .inTransaction(run.organisation(), () -> writer.codes(run.organisation(), adoption.ref()))
+                .inTransaction(run.organisation(), () -> serialAdoptionWriter.codes(run.organisation(), adoption.ref()))
                 .tree(hashed -> Phase.COMMIT_CODES.report(run, adoption, hashed));
         send(run, adoption, roots, codes);
     }
@@ -134,7 +135,7 @@ class SerialIndexJob implements JobHandler {
     private void send(JobRun run, SerialAdoption adoption, List<Hash> roots, CommitmentTree codes) {
         databases.inTransaction(run.organisation(), () -> {
             run.passPointOfNoReturn();
-            return writer.send(run.who(), adoption, roots, codes);
+            return serialAdoptionWriter.send(run.who(), adoption, roots, codes);
         });
     }
 
@@ -154,6 +155,6 @@ class SerialIndexJob implements JobHandler {
 
     @Override
     public void givenUp(CanonicalJson parameters) {
-        writer.giveUp(parameters);
+        serialAdoptionWriter.giveUp(parameters);
     }
 }

@@ -1,12 +1,12 @@
 package com.jitrace.app.goods.adoption;
 
+import com.jitrace.app.table.CellValueKind;
+import com.jitrace.app.table.DamagedIdentifierDetector;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.IdentifierCells;
-import com.jitrace.app.table.IdentifierDoubts;
-import com.jitrace.app.table.ReportRows;
+import com.jitrace.app.table.NonDataRowDetector;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TextEncoding;
-import com.jitrace.app.table.ValueKind;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -81,7 +81,7 @@ final class SerialLineReader {
         String text = line.toString().strip();
         if (COLUMNS.matcher(text).find()) {
             throw new AdoptionRefusedException(number, "serials.one-column");
-        } else if (ReportRows.isTotal(text) || (!asWritten && IdentifierCells.isPlaceholder(text))) {
+        } else if (NonDataRowDetector.isTotal(text) || (!asWritten && IdentifierCells.isPlaceholder(text))) {
             throw new AdoptionRefusedException(number, "serials.no-serial", text);
         } else if (!begun && SerialImporter.SERIAL_FIELD.isCalled(text)) {
             header = text;
@@ -107,13 +107,13 @@ final class SerialLineReader {
     private void endSample() {
         UnaryOperator<String> reader = asWritten
                 ? IdentifierCells.readerAsWritten(sample.values().stream())
-                : IdentifierCells.reader(sample.values().stream(), ValueKind.NEW_IDENTIFIER);
-        IdentifierDoubts doubts = new IdentifierDoubts(
-                ValueKind.NEW_IDENTIFIER, () -> sample.values().stream().map(reader));
+                : IdentifierCells.reader(sample.values().stream(), CellValueKind.NEW_IDENTIFIER);
+        DamagedIdentifierDetector doubts = new DamagedIdentifierDetector(
+                CellValueKind.NEW_IDENTIFIER, () -> sample.values().stream().map(reader));
         ObjIntConsumer<String> judging = (text, at) -> {
             String serial = reader.apply(text);
             Optional<String> doubt = asWritten ? Optional.empty() : doubts.about(serial);
-            // SerialForm refuses a shortened number, whatever the sender says
+            // SerialListOptions refuses a shortened number, whatever the sender says
             if (doubt.isPresent() && !Table.isShortened(serial)) {
                 throw new AdoptionRefusedException(at, doubt.get(), SerialImporter.SERIAL, FieldFault.cut(serial));
             }

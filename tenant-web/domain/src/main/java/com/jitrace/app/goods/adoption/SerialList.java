@@ -1,10 +1,10 @@
 package com.jitrace.app.goods.adoption;
 
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.goods.serial.SerialGuessability;
 import com.jitrace.app.goods.serial.SerialRow;
-import com.jitrace.app.goods.serial.SerialSpread;
 import com.jitrace.app.text.SpellingNormaliser;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,19 +12,23 @@ import java.util.function.Predicate;
 
 /** The serials of one product while they are read. Refusals are thrown as {@link AdoptionRefusedException}. */
 final class SerialList {
-    final AdoptionRights.Right right;
-    final SerialForm form;
+    final SerialAdoptionRights.Right right;
+    final SerialListOptions form;
 
     /** The reader of a long list takes them out as it goes. */
     final List<SerialRow> rows = new ArrayList<>();
 
-    private final SerialSpread spread = new SerialSpread();
+    private final SerialGuessability spread = new SerialGuessability();
     private final Predicate<Code> isIssued;
-    private final AdoptionRights rights;
+    private final SerialAdoptionRights serialAdoptionRights;
     private int count;
 
-    SerialList(AdoptionRights rights, AdoptionRights.Right right, SerialForm form, Predicate<Code> isIssued) {
-        this.rights = rights;
+    SerialList(
+            SerialAdoptionRights serialAdoptionRights,
+            SerialAdoptionRights.Right right,
+            SerialListOptions form,
+            Predicate<Code> isIssued) {
+        this.serialAdoptionRights = serialAdoptionRights;
         this.right = right;
         this.form = form;
         this.isIssued = isIssued;
@@ -33,7 +37,7 @@ final class SerialList {
     PrintedSerial add(int row, String cell) {
         SerialRow serial = form.read(right.product().gtin(), row, SpellingNormaliser.plain(cell));
         if (serial.text().length() >= Code.LENGTH
-                && LabelText.code(serial.text()).filter(isIssued).isPresent()) {
+                && ScannedLabelText.code(serial.text()).filter(isIssued).isPresent()) {
             throw new AdoptionRefusedException(row, "serials.issued-code");
         }
         rows.add(serial);
@@ -51,7 +55,7 @@ final class SerialList {
         if (count == 0) {
             throw new AdoptionRefusedException(0, "table.empty");
         }
-        rights.requireAllowed(right, form, spread, count);
+        serialAdoptionRights.requireAllowed(right, form, spread, count);
         return this;
     }
 }

@@ -27,7 +27,7 @@ public class SerialUploadService {
 
     private final UnitOfWork unitOfWork;
     private final SerialAdoptionService serialAdoptionService;
-    private final AdoptionWriter writer;
+    private final SerialAdoptionWriter serialAdoptionWriter;
     private final CodeQuotaCalculator codeQuotaCalculator;
     private final JobService jobService;
     private final SerialAdoptionRepository serialAdoptionRepository;
@@ -36,13 +36,13 @@ public class SerialUploadService {
     SerialUploadService(
             UnitOfWork unitOfWork,
             SerialAdoptionService serialAdoptionService,
-            AdoptionWriter writer,
+            SerialAdoptionWriter serialAdoptionWriter,
             CodeQuotaCalculator codeQuotaCalculator,
             JobService jobService,
             SerialAdoptionRepository serialAdoptionRepository) {
         this.unitOfWork = unitOfWork;
         this.serialAdoptionService = serialAdoptionService;
-        this.writer = writer;
+        this.serialAdoptionWriter = serialAdoptionWriter;
         this.codeQuotaCalculator = codeQuotaCalculator;
         this.jobService = jobService;
         this.serialAdoptionRepository = serialAdoptionRepository;
@@ -53,11 +53,12 @@ public class SerialUploadService {
      *
      * @param asWritten whether serials that look damaged are meant so
      */
-    public SaveResult upload(String gtin, SerialForm form, boolean asWritten, InputStream file) throws IOException {
+    public SaveResult upload(String gtin, SerialListOptions form, boolean asWritten, InputStream file)
+            throws IOException {
         try {
             SerialList list = serialAdoptionService.begin(gtin, form);
             return list.right.partner().isEmpty()
-                    ? upload(list, writer.draft(list.right, form, 0), asWritten, file)
+                    ? upload(list, serialAdoptionWriter.draft(list.right, form, 0), asWritten, file)
                     : SaveResult.NotStored.of("", "serials.not-yours");
         } catch (AdoptionRefusedException e) {
             return e.outcome();
@@ -67,7 +68,7 @@ public class SerialUploadService {
     /** What a broken connection leaves behind is given up by {@link FailedAdoptionListener}. */
     private SaveResult upload(SerialList list, SerialAdoption adoption, boolean asWritten, InputStream file)
             throws IOException {
-        SerialSecret secret = writer.secret(list.right.brand());
+        SerialSecret secret = serialAdoptionWriter.secret(list.right.brand());
         long licensed = unitOfWork.inTransaction(() -> {
             serialAdoptionRepository.add(adoption);
             return codeQuotaCalculator.left();
@@ -85,7 +86,7 @@ public class SerialUploadService {
                     })
                     .read(file);
             store(secret, adoption, list);
-            return writer.alone(list.right.brand(), () -> start(adoption.ref(), list.requireAllowed()));
+            return serialAdoptionWriter.alone(list.right.brand(), () -> start(adoption.ref(), list.requireAllowed()));
         } catch (AdoptionRefusedException e) {
             unitOfWork.inTransaction(() -> serialAdoptionRepository.giveUp(adoption.ref()));
             return e.outcome();
@@ -107,7 +108,7 @@ public class SerialUploadService {
         String job = jobService
                 .start(new JobRequest(SerialIndexJob.KIND, ref, CanonicalJson.EMPTY.with("batch", ref), list.count()))
                 .id();
-        writer.reserve(list.right, ref, list.count(), job);
+        serialAdoptionWriter.reserve(list.right, ref, list.count(), job);
         return new SaveResult.Stored(List.of(ref, job), list.count(), 0, List.of());
     }
 }

@@ -8,7 +8,7 @@ import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.goods.serial.store.SerialIndexRepository;
 import com.jitrace.app.goods.serial.store.SerialSecret;
 import com.jitrace.app.goods.serial.store.SerialTextReader;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
@@ -32,10 +32,10 @@ public class SupplierLabelAdopter {
      * @param gtin their maker's
      * @param texts codes or serials
      */
-    public record ForeignLabels(String ref, String gtin, SerialForm form, List<String> texts) {}
+    public record ForeignLabels(String ref, String gtin, SerialListOptions form, List<String> texts) {}
 
     private final UnitOfWork unitOfWork;
-    private final AdoptionWriter writer;
+    private final SerialAdoptionWriter serialAdoptionWriter;
     private final SerialTextReader serialTextReader;
     private final SerialAdoptionRepository serialAdoptionRepository;
     private final SerialIndexRepository serialIndexRepository;
@@ -43,19 +43,19 @@ public class SupplierLabelAdopter {
     @Inject
     SupplierLabelAdopter(
             UnitOfWork unitOfWork,
-            AdoptionWriter writer,
+            SerialAdoptionWriter serialAdoptionWriter,
             SerialTextReader serialTextReader,
             SerialAdoptionRepository serialAdoptionRepository,
             SerialIndexRepository serialIndexRepository) {
         this.unitOfWork = unitOfWork;
-        this.writer = writer;
+        this.serialAdoptionWriter = serialAdoptionWriter;
         this.serialTextReader = serialTextReader;
         this.serialAdoptionRepository = serialAdoptionRepository;
         this.serialIndexRepository = serialIndexRepository;
     }
 
     /** How the marks of a supplier's sheet are adopted. */
-    public static final SerialForm OF_MARKS = new SerialForm(false, false);
+    public static final SerialListOptions OF_MARKS = new SerialListOptions(false, false);
 
     /** The mark in a cell of such a sheet; empty after a fault. */
     public static Optional<PrintedSerial> readMark(int row, String cell, Consumer<FieldFault> faults) {
@@ -85,11 +85,11 @@ public class SupplierLabelAdopter {
 
     /** Call it before the transaction that adopts. */
     public void prepare(OrganisationId brand) {
-        writer.secret(brand);
+        serialAdoptionWriter.secret(brand);
     }
 
     /** Under the lock of the brand's quota. After a fault the transaction must be rolled back. */
-    public Optional<FieldFault> adopt(SignedIn issuer, Product part, String supplier, ForeignLabels labels) {
+    public Optional<FieldFault> adopt(SignedInUser issuer, Product part, String supplier, ForeignLabels labels) {
         SerialAdoption adoption = new SerialAdoption(
                 labels.ref(),
                 unitOfWork.newId(),
@@ -105,10 +105,10 @@ public class SupplierLabelAdopter {
                 .mapToObj(item -> new SerialRow(item + 1, labels.texts().get(item)))
                 .toList();
         try {
-            writer.write(
+            serialAdoptionWriter.write(
                     serialTextReader.secret(issuer.organisation()).orElseThrow(),
                     adoption,
-                    new AdoptionRights.Right(part, issuer, supplier, false),
+                    new SerialAdoptionRights.Right(part, issuer, supplier, false),
                     rows);
             return Optional.empty();
         } catch (AdoptionRefusedException e) {

@@ -12,7 +12,7 @@ import org.hibernate.Session;
 /** Finds the deliveries that a brand has confirmed, in the caller's transaction on its database. */
 @ApplicationScoped
 public class DeliveryConfirmationQueries {
-    private static final QueryCache.Query<Long> LAST = new QueryCache.Query<>(ArrivalQueries.CONFIRMATIONS);
+    private static final QueryCache.Query<Long> LAST = new QueryCache.Query<>(DeliveryStateQueries.CONFIRMATIONS);
 
     private final QueryCache cache;
     private final Session session;

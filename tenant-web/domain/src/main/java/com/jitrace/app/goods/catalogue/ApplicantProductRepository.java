@@ -17,9 +17,9 @@ class ApplicantProductRepository {
         this.session = session;
     }
 
-    List<ProductWords> findAll(String application) {
+    List<MinimalProductForm> findAll(String application) {
         return Sql.of("SELECT * FROM applicant_product WHERE application_id = ? ORDER BY name, gtin", application)
-                .list(session, ProductWords.class);
+                .list(session, MinimalProductForm.class);
     }
 
     /** Locks the applicant's products, and counts those with another GTIN. */

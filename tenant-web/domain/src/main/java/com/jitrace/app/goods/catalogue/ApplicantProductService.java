@@ -32,12 +32,12 @@ public class ApplicantProductService {
         this.applicantProductRepository = applicantProductRepository;
     }
 
-    public List<ProductWords> of(String application) {
+    public List<MinimalProductForm> of(String application) {
         return databases.inControlTransaction(() -> applicantProductRepository.findAll(application));
     }
 
     /** Adds a product, or replaces the one with its GTIN. Returns the faults. */
-    public List<FieldFault> keep(String application, String prefixes, ProductWords words) {
+    public List<FieldFault> keep(String application, String prefixes, MinimalProductForm words) {
         List<FieldFault> faults = new ArrayList<>(words.form(List.of()).problems(attributes -> List.of()));
         Gtin.read(words.gtin())
                 .flatMap(gtin -> ProductValidator.foreign(gtin, prefixes))
@@ -65,7 +65,7 @@ public class ApplicantProductService {
 
     /** Makes them drafts of the admitted brand; repeatable. */
     public void handOver(String application, OrganisationId brand) {
-        for (ProductWords words : of(application)) {
+        for (MinimalProductForm words : of(application)) {
             databases.inTransaction(brand, () -> {
                 productDraftRepository.store(new Gtin(words.gtin()), words.sheet(), clock.millis());
                 return true;

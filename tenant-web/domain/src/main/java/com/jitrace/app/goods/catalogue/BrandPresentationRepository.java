@@ -20,21 +20,21 @@ public class BrandPresentationRepository {
         this.session = session;
     }
 
-    BrandLook readLook() {
+    BrandAppearance readLook() {
         return Sql.of("SELECT colour, IF(accent = '', colour, accent) AS accent, logo, blocks FROM brand_colour")
                 .list(
                         session,
-                        row -> new BrandLook(
+                        row -> new BrandAppearance(
                                 new BrandColour(row.getString("colour")),
                                 new BrandColour(row.getString("accent")),
                                 row.getString("logo"),
-                                PageBlock.inOrder(row.getString("blocks"))))
+                                ItemPageBlock.inOrder(row.getString("blocks"))))
                 .stream()
                 .findFirst()
-                .orElse(BrandLook.PLAIN);
+                .orElse(BrandAppearance.PLAIN);
     }
 
-    BrandWords merge(BrandWords brandWords) {
+    BrandTextEntity merge(BrandTextEntity brandWords) {
         return session.merge(brandWords);
     }
 
@@ -46,12 +46,12 @@ public class BrandPresentationRepository {
                 .execute(session);
     }
 
-    void storeLook(BrandLook look) {
+    void storeLook(BrandAppearance look) {
         Sql.of(
                         "INSERT INTO brand_colour (id, colour, accent, blocks) VALUES (1, ?, ?, ?) ON DUPLICATE KEY UPDATE colour = VALUES(colour), accent = VALUES(accent), blocks = VALUES(blocks)",
                         look.colour().hex(),
                         look.accent().hex(),
-                        look.blocks().stream().map(PageBlock::name).collect(Collectors.joining(",")))
+                        look.blocks().stream().map(ItemPageBlock::name).collect(Collectors.joining(",")))
                 .execute(session);
     }
 
@@ -67,7 +67,8 @@ public class BrandPresentationRepository {
                 .execute(session);
     }
 
-    List<BrandWords> allWords() {
-        return session.createQuery("from BrandWords w", BrandWords.class).list();
+    List<BrandTextEntity> allWords() {
+        return session.createQuery("from BrandTextEntity w", BrandTextEntity.class)
+                .list();
     }
 }

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.media.PictureRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
@@ -32,7 +32,7 @@ public class BrandPresentationService {
     /** The one that {@link BrandPresentationRepository#HIDES_TERRITORIES} reads. */
     public static final String SETTINGS_TABLE = "brand_colour";
 
-    private static final QueryCache.Query<BrandLook> LOOK = new QueryCache.Query<>(SETTINGS_TABLE);
+    private static final QueryCache.Query<BrandAppearance> LOOK = new QueryCache.Query<>(SETTINGS_TABLE);
     private static final QueryCache.Query<Map<String, BrandText>> WORDS = new QueryCache.Query<>("brand_words");
 
     private final Databases databases;
@@ -75,21 +75,21 @@ public class BrandPresentationService {
         if (!faults.isEmpty()) {
             return faults;
         }
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         databases.inTransaction(who.organisation(), () -> {
             words.forEach((language, text) -> brandPresentationRepository.merge(
-                    new BrandWords(language, text, who.displayName(), clock.millis())));
+                    new BrandTextEntity(language, text, who.displayName(), clock.millis())));
             return true;
         });
         return List.of();
     }
 
-    public BrandLook look(OrganisationId brand) {
+    public BrandAppearance look(OrganisationId brand) {
         return databases.readOnly(brand, () -> cache.get(LOOK, List.of(), brandPresentationRepository::readLook));
     }
 
     /** The signed-in brand's. */
-    public BrandLook look() {
+    public BrandAppearance look() {
         return look(user.required().organisation());
     }
 
@@ -107,7 +107,7 @@ public class BrandPresentationService {
 
     /** Stores its colours and order; the logo stays. */
     @Allowed(Role.BRAND_ADMIN)
-    public void keep(BrandLook look) {
+    public void keep(BrandAppearance look) {
         OrganisationId brand = user.required().organisation();
         databases.inTransaction(brand, () -> {
             brandPresentationRepository.storeLook(look);

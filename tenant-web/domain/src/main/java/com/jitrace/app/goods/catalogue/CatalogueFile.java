@@ -1,16 +1,16 @@
 package com.jitrace.app.goods.catalogue;
 
-import com.jitrace.app.extension.FieldSet;
-import com.jitrace.app.organisation.importing.FileCheck;
-import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.extension.PackFieldSet;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
+import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.table.ColumnHeader;
-import com.jitrace.app.table.FieldFile.FieldRow;
-import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.ImportTableLimits;
+import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.text.BilingualText;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.text.SpellingNormaliser;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,34 +26,34 @@ final class CatalogueFile {
     static final int BYTES_MAX = 1024 * 1024;
     static final int ROWS_MAX = 1_000;
     private static final int COLUMNS_MAX = 200;
-    private static final List<FileField> FIELDS = List.of(
-            FileField.of("gtin", ColumnHeader.GTIN).required(),
-            FileField.of("name", ColumnHeader.NAME, ColumnHeader.PRODUCT_NAME, ColumnHeader.ARTICLE_NAME)
+    private static final List<ImportField> FIELDS = List.of(
+            ImportField.of("gtin", ColumnHeader.GTIN).required(),
+            ImportField.of("name", ColumnHeader.NAME, ColumnHeader.PRODUCT_NAME, ColumnHeader.ARTICLE_NAME)
                     .exportedAs("fact.product")
                     .required(),
-            FileField.of("description", ColumnHeader.DESCRIPTION));
+            ImportField.of("description", ColumnHeader.DESCRIPTION));
     private static final Pattern ATTRIBUTE = Pattern.compile("[a-z][a-z0-9-]*\\.[a-z][a-z0-9-]*");
-    private static final TableKind KIND = new TableKind(
+    private static final ImportTableLimits KIND = new ImportTableLimits(
             BYTES_MAX,
             ROWS_MAX,
             COLUMNS_MAX,
-            header -> FIELDS.stream().anyMatch(field -> field.isCalled(header)) || ShopExport.isHeader(header),
+            header -> FIELDS.stream().anyMatch(field -> field.isCalled(header)) || ShopExportReader.isHeader(header),
             cell -> cell.length() > 11 && Gtin.read(cell).isPresent());
 
     /** @param sheet only what the row says */
     record Row(int line, Gtin gtin, ProductData sheet, String sku, String unit, List<String> pictureAddresses) {}
 
-    private final FileCheck check;
-    private final ShopColumns shopColumns;
+    private final ImportFileCheck check;
+    private final ShopCatalogueColumns shopColumns;
     private final Map<String, Product> known;
-    private final ProductFields.Checker packs;
+    private final ProductPackFields.Checker packs;
     private final String prefixes;
     private final Set<Gtin> seen = new HashSet<>();
 
     /** @param known by GTIN */
-    CatalogueFile(FileCheck check, Map<String, Product> known, ProductFields.Checker packs, String prefixes) {
+    CatalogueFile(ImportFileCheck check, Map<String, Product> known, ProductPackFields.Checker packs, String prefixes) {
         this.check = check;
-        this.shopColumns = new ShopColumns(check);
+        this.shopColumns = new ShopCatalogueColumns(check);
         this.known = known;
         this.packs = packs;
         this.prefixes = prefixes;
@@ -61,20 +61,20 @@ final class CatalogueFile {
 
     /** @param prefixes the brand's GS1 company prefixes */
     static Table table(byte[] bytes, String prefixes) throws UnreadableTableException {
-        return ShopExport.read(bytes, KIND, prefixes);
+        return ShopExportReader.read(bytes, KIND, prefixes);
     }
 
     /** Each header in the form of an attribute is a field too, so that a mistyped one is a fault. */
-    static List<FileField> fields(Table table, List<FieldSet> offered) {
-        Map<String, FileField> fields = new LinkedHashMap<>();
+    static List<ImportField> fields(Table table, List<PackFieldSet> offered) {
+        Map<String, ImportField> fields = new LinkedHashMap<>();
         FIELDS.forEach(field -> fields.put(field.id(), field));
-        ShopColumns.FIELDS.forEach(field -> fields.put(field.id(), field));
+        ShopCatalogueColumns.FIELDS.forEach(field -> fields.put(field.id(), field));
         offered.forEach(set -> set.fields().forEach(field -> fields.put(field.name(), field.asColumn())));
         table.header().stream()
                 .map(header -> header.toLowerCase(Locale.ROOT))
                 .filter(ATTRIBUTE.asMatchPredicate())
                 .forEach(name -> fields.putIfAbsent(
-                        name, FileField.of(name, new BilingualText(name, name), List.of(name::equalsIgnoreCase))));
+                        name, ImportField.of(name, new BilingualText(name, name), List.of(name::equalsIgnoreCase))));
         return List.copyOf(fields.values());
     }
 
@@ -83,9 +83,9 @@ final class CatalogueFile {
         List<Row> rows =
                 check.wholeRows().stream().flatMap(row -> read(row).stream()).toList();
         rows.stream()
-                .filter(row -> ShopExport.hasTags(row.sheet().description()))
+                .filter(row -> ShopExportReader.hasTags(row.sheet().description()))
                 .findFirst()
-                .ifPresent(row -> check.note(Sentence.of("table.tags", row.line())));
+                .ifPresent(row -> check.note(LocalisableMessage.of("table.tags", row.line())));
         return rows;
     }
 
@@ -103,7 +103,7 @@ final class CatalogueFile {
         }
         Map<String, String> attributes = row.values();
         FIELDS.forEach(field -> attributes.remove(field.id()));
-        ShopColumns.FIELDS.forEach(field -> attributes.remove(field.id()));
+        ShopCatalogueColumns.FIELDS.forEach(field -> attributes.remove(field.id()));
         attributes.replaceAll(packs::canonical);
         packs.problemsOver(product.map(one -> one.sheet().attributes()).orElse(Map.of()), attributes)
                 .forEach(fault -> check.fault(fault.inLine(row.line()).withValue(row.text(fault.field()))));
@@ -146,16 +146,16 @@ final class CatalogueFile {
         check.row(
                 row.line(),
                 product.map(Product::isWithdrawn).orElse(true),
-                RowChange.of(row.gtin().value())
+                ImportRowChange.of(row.gtin().value())
                         .with("name", before.map(ProductData::name).orElse(""), after.name())
                         .with(
                                 "description",
                                 before.map(ProductData::description).orElse(""),
                                 after.description())
-                        .with(ShopColumns.SKU, sku, row.sku().isEmpty() ? sku : row.sku())
-                        .with(ShopColumns.UNIT, unit, row.unit().isEmpty() ? unit : row.unit())
+                        .with(ShopCatalogueColumns.SKU, sku, row.sku().isEmpty() ? sku : row.sku())
+                        .with(ShopCatalogueColumns.UNIT, unit, row.unit().isEmpty() ? unit : row.unit())
                         .with(
-                                ShopColumns.PICTURES,
+                                ShopCatalogueColumns.PICTURES,
                                 row.pictureAddresses().isEmpty()
                                         ? ""
                                         : String.valueOf(row.pictureAddresses().size()))

@@ -1,15 +1,15 @@
 package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.Importer;
-import com.jitrace.app.table.FieldFile;
-import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTableException;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.table.VoidedRowMark;
+import com.jitrace.app.text.LocalisableMessage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -20,13 +20,14 @@ import java.util.Set;
 public class CatalogueImporter implements Importer {
     public static final String KIND = "catalogue";
 
-    private final ProductFields productFields;
+    private final ProductPackFields productPackFields;
     private final ProductValidator productValidator;
     private final ProductService productService;
 
     @Inject
-    CatalogueImporter(ProductFields productFields, ProductValidator productValidator, ProductService productService) {
-        this.productFields = productFields;
+    CatalogueImporter(
+            ProductPackFields productPackFields, ProductValidator productValidator, ProductService productService) {
+        this.productPackFields = productPackFields;
         this.productValidator = productValidator;
         this.productService = productService;
     }
@@ -52,18 +53,20 @@ public class CatalogueImporter implements Importer {
     }
 
     @Override
-    public List<FileField> fields(Table table, ImportOptions options) {
-        return CatalogueFile.fields(table, productFields.offered());
+    public List<ImportField> fields(Table table, ImportOptions options) {
+        return CatalogueFile.fields(table, productPackFields.offered());
     }
 
     /** A web shop's status says only whether the shop shows the product. */
     @Override
-    public Set<RowMark> marks(FieldFile file, ImportOptions options) {
-        return file.table().notes().contains(Sentence.of("table.shop")) ? Set.of() : RowMark.OF_DESCRIPTIONS;
+    public Set<VoidedRowMark> marks(MappedTable file, ImportOptions options) {
+        return file.table().notes().contains(LocalisableMessage.of("table.shop"))
+                ? Set.of()
+                : VoidedRowMark.OF_DESCRIPTIONS;
     }
 
     @Override
-    public Writer check(FileCheck check) {
+    public Writer check(ImportFileCheck check) {
         List<CatalogueFile.Row> rows = productValidator.rows(check);
         return run -> productService.store(rows, run);
     }

@@ -1,10 +1,10 @@
 package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.goods.media.PictureService;
-import com.jitrace.app.outbound.OutboundAnswer;
 import com.jitrace.app.outbound.OutboundException;
 import com.jitrace.app.outbound.OutboundGuard;
 import com.jitrace.app.outbound.OutboundRequest;
+import com.jitrace.app.outbound.OutboundResponse;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.HashMap;
@@ -52,8 +52,8 @@ final class PictureDownloads {
         try {
             return Optional.of(guard.send(OutboundRequest.get(address)
                             .limited(OutboundRequest.USUAL_TIMEOUT, PictureService.UPLOAD_BYTES_MAX)))
-                    .filter(OutboundAnswer::isSuccess)
-                    .map(OutboundAnswer::body);
+                    .filter(OutboundResponse::isSuccess)
+                    .map(OutboundResponse::body);
         } catch (OutboundException e) {
             silences.merge(server, e.reason() == OutboundException.Reason.TOO_LARGE ? 0 : 1, Integer::sum);
             return Optional.empty();

@@ -5,8 +5,8 @@ import com.jitrace.app.goods.media.MediaFileQueries;
 import com.jitrace.app.goods.media.kind.MediaKind;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.suspension.Suspension;
@@ -15,7 +15,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.Table;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -99,8 +99,8 @@ public class ProductService {
     /** Stores a catalogue that comes with the product, such as the demo's. Uploaded ones go through {@link CatalogueImporter}. */
     public Import take(String csv) {
         Table table = Table.parse(csv);
-        FileCheck check = FileCheck.of(
-                new FieldFile(table, CatalogueFile.fields(table, List.of()), ColumnChoices.NONE), ImportOptions.NONE);
+        ImportFileCheck check = ImportFileCheck.of(
+                new MappedTable(table, CatalogueFile.fields(table, List.of()), ColumnChoices.NONE), ImportOptions.NONE);
         List<CatalogueFile.Row> rows = productValidator.rows(check);
         return switch (check.isGood() ? store(rows, ImportRun.DIRECT) : new SaveResult.NotStored(check.faults())) {
             case SaveResult.Stored stored ->
@@ -110,7 +110,7 @@ public class ProductService {
     }
 
     SaveResult store(List<CatalogueFile.Row> rows, ImportRun run) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         String party = organisationDirectory.brandParty(who.organisation());
         return unitOfWork.inTransaction(() -> run.whole(() -> {
             if (addsWhileSuspended(rows.stream().map(CatalogueFile.Row::gtin))) {
@@ -180,7 +180,7 @@ public class ProductService {
 
     /** The same with words in further languages. Languages that are not named keep their words; {@link ProductTexts#NONE} removes them. */
     public Import take(ProductForm form, Map<String, ProductTexts> translations) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         String party = organisationDirectory.brandParty(who.organisation());
         return checked(
                 form,
@@ -254,7 +254,7 @@ public class ProductService {
         return held;
     }
 
-    private Described send(SignedIn who, String party, List<ProductVersionWriter.Change> changes) {
+    private Described send(SignedInUser who, String party, List<ProductVersionWriter.Change> changes) {
         if (changes.isEmpty()) {
             return new Described(0, 0);
         }

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.goods.media.PictureService;
-import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /** Checks the signed-in brand's product data: by the platform's rules, the packs' rules and the brand's GS1 prefixes. */
 @ApplicationScoped
 class ProductValidator {
-    private final ProductFields fields;
+    private final ProductPackFields productPackFields;
     private final OrganisationDirectory organisationDirectory;
     private final PictureService pictureService;
     private final UnitOfWork unitOfWork;
@@ -25,12 +25,12 @@ class ProductValidator {
 
     @Inject
     ProductValidator(
-            ProductFields fields,
+            ProductPackFields productPackFields,
             OrganisationDirectory organisationDirectory,
             PictureService pictureService,
             UnitOfWork unitOfWork,
             ProductRepository productRepository) {
-        this.fields = fields;
+        this.productPackFields = productPackFields;
         this.organisationDirectory = organisationDirectory;
         this.pictureService = pictureService;
         this.unitOfWork = unitOfWork;
@@ -38,8 +38,8 @@ class ProductValidator {
     }
 
     List<FieldFault> problems(ProductForm draft, Map<String, ProductTexts> translations) {
-        List<FieldFault> problems =
-                new ArrayList<>(draft.problems(attributes -> fields.problems(Gtin.read(draft.gtin()), attributes)));
+        List<FieldFault> problems = new ArrayList<>(
+                draft.problems(attributes -> productPackFields.problems(Gtin.read(draft.gtin()), attributes)));
         translations.forEach((language, words) -> {
             if (!words.fitsTheLimits()) {
                 problems.add(FieldFault.of("translations", "product.translation-length")
@@ -66,7 +66,7 @@ class ProductValidator {
     }
 
     /** The rows of a catalogue that have no fault. */
-    List<CatalogueFile.Row> rows(FileCheck check) {
+    List<CatalogueFile.Row> rows(ImportFileCheck check) {
         List<String> gtins = check.file()
                 .rows()
                 .flatMap(row -> Gtin.read(row.text("gtin")).stream())
@@ -74,7 +74,7 @@ class ProductValidator {
                 .toList();
         Map<String, Product> known = unitOfWork.inTransaction(() -> productRepository.withGtins(gtins).stream()
                 .collect(Collectors.toMap(Product::gtin, product -> product)));
-        return new CatalogueFile(check, known, fields.checker(), prefixes()).rows();
+        return new CatalogueFile(check, known, productPackFields.checker(), prefixes()).rows();
     }
 
     String prefixes() {

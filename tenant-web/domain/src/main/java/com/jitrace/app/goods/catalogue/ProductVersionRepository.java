@@ -25,22 +25,22 @@ public class ProductVersionRepository {
     }
 
     /** The newest version with each set of attributes that the product has had, newest first, with the time at which it first had that set. */
-    public List<PastSheet> withDistinctAttributes(String product) {
+    public List<ProductDataVersion> withDistinctAttributes(String product) {
         return read(product, Sql.of("""
                 SELECT MAX(p.version) AS version, MIN(p.written_at) AS written_at FROM product_version p JOIN document s ON s.hash = p.sheet_hash
                 WHERE p.product_id = ? GROUP BY SHA2(JSON_EXTRACT(s.content, '$.attributes'), 256)""", product));
     }
 
-    public Optional<PastSheet> sheetNumbered(String product, int version) {
+    public Optional<ProductDataVersion> sheetNumbered(String product, int version) {
         return newest(product, Sql.of("version = ?", version));
     }
 
-    public Optional<PastSheet> sheetAt(String product, long time) {
+    public Optional<ProductDataVersion> sheetAt(String product, long time) {
         return newest(product, Sql.of("written_at <= ?", time));
     }
 
     /** Its attributes. One that it lacks has the value with which it was added, because a still later one may describe the next vintage. */
-    Map<String, String> firstValues(PastSheet pastSheet, String product, Set<String> wanted) {
+    Map<String, String> firstValues(ProductDataVersion pastSheet, String product, Set<String> wanted) {
         Map<String, String> values = new HashMap<>();
         if (!pastSheet.sheet().attributes().keySet().containsAll(wanted)) {
             Sql later = Sql.of(
@@ -69,7 +69,7 @@ public class ProductVersionRepository {
         session.persist(productVersion);
     }
 
-    private Optional<PastSheet> newest(String product, Sql condition) {
+    private Optional<ProductDataVersion> newest(String product, Sql condition) {
         return read(
                         product,
                         Sql.of(
@@ -80,13 +80,13 @@ public class ProductVersionRepository {
                 .findFirst();
     }
 
-    private List<PastSheet> read(String product, Sql chosen) {
+    private List<ProductDataVersion> read(String product, Sql chosen) {
         return Sql.of("""
                 SELECT c.version, c.written_at, d.content FROM (?) c JOIN product_version v ON v.product_id = ? AND v.version = c.version
                 JOIN document d ON d.hash = v.sheet_hash ORDER BY c.version DESC""", chosen, product)
                 .list(
                         session,
-                        row -> new PastSheet(
+                        row -> new ProductDataVersion(
                                 row.getInt("version"),
                                 row.getLong("written_at"),
                                 ProductData.parse(CanonicalJson.parse(

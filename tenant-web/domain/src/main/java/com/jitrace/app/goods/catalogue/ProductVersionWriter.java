@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.catalogue;
 
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.document.CommitmentFactory;
@@ -80,7 +80,7 @@ class ProductVersionWriter {
     }
 
     /** Sends the changes to the chain as one row of the outbox, whose id it returns, and stores their versions. */
-    long send(SignedIn who, String party, List<Change> changes) {
+    long send(SignedInUser who, String party, List<Change> changes) {
         List<Statement> statements = changes.stream().map(Change::statement).toList();
         long outboxRow = outbox.add(who.organisation(), party, "product", who, statements);
         for (Change change : changes) {

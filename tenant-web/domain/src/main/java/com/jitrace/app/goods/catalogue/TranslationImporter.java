@@ -1,26 +1,26 @@
 package com.jitrace.app.goods.catalogue;
 
-import com.jitrace.app.goods.translation.BrandPhrase;
 import com.jitrace.app.goods.translation.BrandPhraseRepository;
+import com.jitrace.app.goods.translation.TranslatedBrandText;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.importing.Importer;
-import com.jitrace.app.organisation.importing.RowChange;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.FieldFile;
-import com.jitrace.app.table.FieldFile.FieldRow;
-import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.ImportTableLimits;
+import com.jitrace.app.table.MappedTable;
+import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTableException;
+import com.jitrace.app.table.VoidedRowMark;
+import com.jitrace.app.text.BrandTranslations;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.PhraseBook;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.Writer;
@@ -39,17 +39,18 @@ public class TranslationImporter implements Importer {
 
     static final int ROWS_MAX = 5_000;
 
-    private static final List<FileField> FIELDS = List.of(
-            FileField.of("language", ColumnHeader.LANGUAGE).required(),
-            FileField.of("gtin", ColumnHeader.GTIN),
-            FileField.of("name", ColumnHeader.NAME, ColumnHeader.PRODUCT_NAME),
-            FileField.of("description", ColumnHeader.DESCRIPTION),
-            FileField.of("signs", ColumnHeader.SIGNS),
-            FileField.of("original", ColumnHeader.ORIGINAL),
-            FileField.of("translation", ColumnHeader.TRANSLATION));
+    private static final List<ImportField> FIELDS = List.of(
+            ImportField.of("language", ColumnHeader.LANGUAGE).required(),
+            ImportField.of("gtin", ColumnHeader.GTIN),
+            ImportField.of("name", ColumnHeader.NAME, ColumnHeader.PRODUCT_NAME),
+            ImportField.of("description", ColumnHeader.DESCRIPTION),
+            ImportField.of("signs", ColumnHeader.SIGNS),
+            ImportField.of("original", ColumnHeader.ORIGINAL),
+            ImportField.of("translation", ColumnHeader.TRANSLATION));
 
     /** What the rows make of the stored data. */
-    private record Draft(Map<Gtin, ProductData> sheets, List<BrandPhrase> phrases, Map<List<String>, Integer> lines) {}
+    private record Draft(
+            Map<Gtin, ProductData> sheets, List<TranslatedBrandText> phrases, Map<List<String>, Integer> lines) {}
 
     private final UnitOfWork unitOfWork;
     private final ProductVersionWriter productVersionWriter;
@@ -83,29 +84,29 @@ public class TranslationImporter implements Importer {
 
     @Override
     public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
-        return TableKind.of(ROWS_MAX, FIELDS).read(bytes);
+        return ImportTableLimits.of(ROWS_MAX, FIELDS).read(bytes);
     }
 
     @Override
-    public List<FileField> fields(Table table, ImportOptions options) {
+    public List<ImportField> fields(Table table, ImportOptions options) {
         return FIELDS;
     }
 
     @Override
-    public Set<RowMark> marks(FieldFile file, ImportOptions options) {
-        return RowMark.OF_DESCRIPTIONS;
+    public Set<VoidedRowMark> marks(MappedTable file, ImportOptions options) {
+        return VoidedRowMark.OF_DESCRIPTIONS;
     }
 
     @Override
-    public Writer check(FileCheck check) {
+    public Writer check(ImportFileCheck check) {
         unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), () -> draft(check));
         String party = organisationDirectory.brandParty(unitOfWork.user().organisation());
         // drafted again in the transaction, so that a product that was changed meanwhile keeps that change
         return run -> unitOfWork.inTransaction(() ->
-                run.whole(() -> store(FileCheck.of(check.file(), check.options()), party)));
+                run.whole(() -> store(ImportFileCheck.of(check.file(), check.options()), party)));
     }
 
-    private SaveResult store(FileCheck check, String party) {
+    private SaveResult store(ImportFileCheck check, String party) {
         Draft draft = draft(check);
         if (!check.isGood()) {
             return new SaveResult.NotStored(check.faults());
@@ -116,15 +117,15 @@ public class TranslationImporter implements Importer {
                 .forEach((gtin, sheet) -> productVersionWriter.next(gtin, sheet).ifPresent(changes::add));
         return new SaveResult.Stored(
                 List.of(),
-                check.count(RowChange.RowEffect.ADD),
-                check.count(RowChange.RowEffect.CHANGE),
+                check.count(ImportRowChange.RowEffect.ADD),
+                check.count(ImportRowChange.RowEffect.CHANGE),
                 changes.isEmpty() ? List.of() : List.of(productVersionWriter.send(unitOfWork.user(), party, changes)));
     }
 
-    private Draft draft(FileCheck check) {
+    private Draft draft(ImportFileCheck check) {
         Draft draft = new Draft(new LinkedHashMap<>(), new ArrayList<>(), new HashMap<>());
         List<FieldRow> rows = check.wholeRows();
-        PhraseBook stored = brandPhraseRepository.read(
+        BrandTranslations stored = brandPhraseRepository.read(
                 rows.stream().map(row -> row.text("original")).toList());
         for (FieldRow row : rows) {
             Optional<Language> language = Language.ofTagOrName(row.text("language"));
@@ -152,21 +153,24 @@ public class TranslationImporter implements Importer {
         return draft;
     }
 
-    private static void addPhrase(FileCheck check, FieldRow row, Language language, PhraseBook stored, Draft draft) {
-        BrandPhrase phrase = new BrandPhrase(row.text("original"), language.tag(), row.text("translation"));
+    private static void addPhrase(
+            ImportFileCheck check, FieldRow row, Language language, BrandTranslations stored, Draft draft) {
+        TranslatedBrandText phrase =
+                new TranslatedBrandText(row.text("original"), language.tag(), row.text("translation"));
         phrase.faults().forEach(fault -> check.fault(fault.inLine(row.line())));
         String before = stored.of(phrase.original()).getOrDefault(phrase.language(), "");
         String after = phrase.translation().isEmpty() ? before : phrase.translation();
         check.row(
                 row.line(),
                 before.isEmpty() && !after.isEmpty(),
-                RowChange.of(phrase.original() + " · " + phrase.language()).with("translation", before, after));
+                ImportRowChange.of(phrase.original() + " · " + phrase.language())
+                        .with("translation", before, after));
         if (!after.equals(before)) {
             draft.phrases().add(phrase);
         }
     }
 
-    private void addProduct(FileCheck check, FieldRow row, Language language, Draft draft) {
+    private void addProduct(ImportFileCheck check, FieldRow row, Language language, Draft draft) {
         Optional<Gtin> gtin = Gtin.read(row.text("gtin"));
         Optional<ProductData> known = gtin.map(draft.sheets()::get)
                 .or(() -> gtin.flatMap(one -> productRepository.findByGtin(one))
@@ -189,7 +193,7 @@ public class TranslationImporter implements Importer {
         check.row(
                 row.line(),
                 sheet.translations().size() > known.get().translations().size(),
-                RowChange.of(sheet.name() + " · " + language)
+                ImportRowChange.of(sheet.name() + " · " + language)
                         .withAll(cells(known.get(), language), cells(sheet, language)));
         draft.sheets().put(gtin.orElseThrow(), sheet);
     }

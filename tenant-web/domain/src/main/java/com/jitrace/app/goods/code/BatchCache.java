@@ -35,7 +35,7 @@ class BatchCache {
         private final byte[] key;
 
         /** Deriving the keys costs more than finding an item, so the last user leaves them to the next. */
-        private final Queue<BatchCodes> spare = new ArrayBlockingQueue<>(SPARE_CIPHERS_MAX);
+        private final Queue<BatchCodeGenerator> spare = new ArrayBlockingQueue<>(SPARE_CIPHERS_MAX);
 
         private Batch(OrganisationId brand, CodeBatch row, byte[] key, Optional<SerialAdoption> adoption) {
             this.adoption = adoption;
@@ -73,17 +73,17 @@ class BatchCache {
                     serialTextReader.ofItem(facts.brand(), one, index).text()));
         }
 
-        BatchCodes newCodes() {
-            return new BatchCodes(facts.ref(), facts.gtin(), facts.batchCount(), key);
+        BatchCodeGenerator newCodes() {
+            return new BatchCodeGenerator(facts.ref(), facts.gtin(), facts.batchCount(), key);
         }
 
         byte[] tagSecret() {
-            return BatchCodes.derive(key, facts.ref(), "tag");
+            return BatchCodeGenerator.derive(key, facts.ref(), "tag");
         }
 
         /** The work must not keep the codes, because they serve one thread at a time. */
-        <T> T withCodes(Function<BatchCodes, T> work) {
-            BatchCodes codes = Objects.requireNonNullElseGet(spare.poll(), this::newCodes);
+        <T> T withCodes(Function<BatchCodeGenerator, T> work) {
+            BatchCodeGenerator codes = Objects.requireNonNullElseGet(spare.poll(), this::newCodes);
             T result = work.apply(codes);
             spare.offer(codes);
             return result;

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.code;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
@@ -58,7 +58,7 @@ public class CodeCancellationService {
 
     /** Cancels items first…last (both included) of a batch, if none of them was released. */
     public Cancellation cancel(String ref, int first, int last) {
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         return databases.inTransaction(who.organisation(), () -> {
             Optional<CertifiedBatch> batch = readModelQueries.batch(ref);
             if (batch.isEmpty()) {
@@ -78,7 +78,7 @@ public class CodeCancellationService {
         });
     }
 
-    private Cancellation send(SignedIn who, CertifiedBatch batch, Ranges ranges) {
+    private Cancellation send(SignedInUser who, CertifiedBatch batch, Ranges ranges) {
         Cancel cancel = new Cancel(
                 new Goods.Loose(List.of(new BatchItems(batch.ref(), ranges))),
                 Details.none().withAt(clock.millis()));

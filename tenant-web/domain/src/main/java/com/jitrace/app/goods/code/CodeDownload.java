@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.code;
 
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.job.Job;
 import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;
@@ -29,7 +29,7 @@ public class CodeDownload {
     @SuppressWarnings("NullAway.Init")
     protected CodeDownload() {}
 
-    public CodeDownload(String ref, SignedIn who, String job, Job.Result file, long at) {
+    public CodeDownload(String ref, SignedInUser who, String job, Job.Result file, long at) {
         this.ref = ref;
         this.accountId = who.accountId();
         this.accountName = who.displayName();
@@ -41,7 +41,7 @@ public class CodeDownload {
     }
 
     /** A list that was given to a user of another organisation, without a job of this brand; the entry names that organisation. */
-    public CodeDownload(String ref, SignedIn who, int rows, String sha256, long at) {
+    public CodeDownload(String ref, SignedInUser who, int rows, String sha256, long at) {
         this.ref = ref;
         this.accountId = who.accountId();
         this.accountName = who.organisationName();

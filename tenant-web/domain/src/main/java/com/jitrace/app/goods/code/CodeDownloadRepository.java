@@ -21,21 +21,21 @@ public class CodeDownloadRepository implements RestoredLinks {
     }
 
     long countLinks(String job) {
-        return session.createQuery("select count(l) from CodeLink l where l.jobId = :job", Long.class)
+        return session.createQuery("select count(l) from CodeDownloadLink l where l.jobId = :job", Long.class)
                 .setParameter("job", job)
                 .getSingleResult();
     }
 
-    void insert(CodeLink codeLink) {
+    void insert(CodeDownloadLink codeLink) {
         session.persist(codeLink);
     }
 
-    Optional<CodeLink> findCodeLink(String id) {
-        return Optional.ofNullable(session.find(CodeLink.class, id));
+    Optional<CodeDownloadLink> findCodeLink(String id) {
+        return Optional.ofNullable(session.find(CodeDownloadLink.class, id));
     }
 
-    Optional<CodeLink> lockCodeLink(String id) {
-        return RowLocks.lock(session, CodeLink.class, id);
+    Optional<CodeDownloadLink> lockCodeLink(String id) {
+        return RowLocks.lock(session, CodeDownloadLink.class, id);
     }
 
     public void insert(CodeDownload codeDownload) {

@@ -4,8 +4,8 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.JobRepository;
@@ -97,8 +97,8 @@ public class CodeDownloadService {
         if (fileOf(job).isEmpty()) {
             return new NoExport();
         }
-        SignedIn who = unitOfWork.user();
-        Grantor maker = grantorQueries.ofLink(who);
+        SignedInUser who = unitOfWork.user();
+        AccessGrantor maker = grantorQueries.ofLink(who);
         byte[] secret = new byte[TOKEN_BYTES];
         random.nextBytes(secret);
         String token = Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
@@ -109,22 +109,22 @@ public class CodeDownloadService {
                 return new TooMany();
             }
             long expiresAt = unitOfWork.now() + LINK_VALID.toMillis();
-            codeDownloadRepository.insert(new CodeLink(hash(token), job, maker, unitOfWork.now(), expiresAt));
+            codeDownloadRepository.insert(new CodeDownloadLink(hash(token), job, maker, unitOfWork.now(), expiresAt));
             return new Linked(token, expiresAt);
         });
     }
 
     /** The file of a link, which cannot be used again; empty when the link was used, has expired, has ended with its account or does not exist. */
     public Optional<JobService.Readable> fetch(String token) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         String hash = hash(token);
         Optional<String> job = unitOfWork
                 .inDatabaseOf(who.organisation(), () -> codeDownloadRepository.findCodeLink(hash))
                 .filter(link -> grantorQueries.holdsLink(link.maker(), LINK_MAKERS))
-                .map(CodeLink::jobId);
+                .map(CodeDownloadLink::jobId);
         Optional<JobService.Readable> file = job.flatMap(this::fileOf);
         return file.filter(readable -> unitOfWork.inDatabaseOf(who.organisation(), () -> {
-            CodeLink link = codeDownloadRepository.lockCodeLink(hash).orElseThrow();
+            CodeDownloadLink link = codeDownloadRepository.lockCodeLink(hash).orElseThrow();
             if (!link.worksAt(unitOfWork.now())) {
                 return false;
             }

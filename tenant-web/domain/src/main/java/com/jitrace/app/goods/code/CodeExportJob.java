@@ -65,14 +65,15 @@ public class CodeExportJob implements JobHandler {
     @Override
     public JobResult run(JobRun run) throws IOException {
         CodeExport export = CodeExport.read(run.parameters());
-        BatchCodes codes = codes(run, export.ref(), export.last() - export.first() + 1);
+        BatchCodeGenerator codes = codes(run, export.ref(), export.last() - export.first() + 1);
         Optional<List<String>> lines =
                 export.format() == CodeExport.Format.SVG || export.format() == CodeExport.Format.PDF
                         ? productLabelTextReader.printedLines(
                                 run.organisation(), codes.gtin().value())
                         : Optional.of(List.of());
         if (lines.isEmpty()
-                || (export.format() == CodeExport.Format.PDF && lines.get().size() > LabelSheets.SMALL_TEXTS_MAX)) {
+                || (export.format() == CodeExport.Format.PDF
+                        && lines.get().size() > LabelSheetPdfWriter.SMALL_TEXTS_MAX)) {
             return new JobResult.NotDone(lines.isEmpty() ? "packs.label-failed" : "packs.label-too-long", "");
         }
         PrivateResultFile result = new PrivateResultFile(run);
@@ -95,20 +96,20 @@ public class CodeExportJob implements JobHandler {
      * @param written hears the index of each item
      */
     public void writeBatch(JobRun run, String ref, OutputStream out, IntConsumer written) throws IOException {
-        BatchCodes codes = codes(run, ref);
+        BatchCodeGenerator codes = codes(run, ref);
         writeLines(run, new CodeExport(ref, CodeExport.Format.CSV, 0, codes.count() - 1, true), codes, out, written);
     }
 
     /** The same for their salts, one line of hex digits each. With the codes they give each leaf and path of the batch's commitment. */
     public void writeSalts(JobRun run, String ref, OutputStream out, IntConsumer written) throws IOException {
-        BatchCodes codes = codes(run, ref);
+        BatchCodeGenerator codes = codes(run, ref);
         for (int item = 0; item < codes.count(); item++) {
             out.write((HexFormat.of().formatHex(codes.salt(item)) + "\n").getBytes(StandardCharsets.US_ASCII));
             written.accept(item);
         }
     }
 
-    private BatchCodes codes(JobRun run, String ref) {
+    private BatchCodeGenerator codes(JobRun run, String ref) {
         return codes(
                 run,
                 ref,
@@ -117,7 +118,7 @@ public class CodeExportJob implements JobHandler {
                         () -> codeBatchRepository.find(ref).orElseThrow().count()));
     }
 
-    private BatchCodes codes(JobRun run, String ref, int count) {
+    private BatchCodeGenerator codes(JobRun run, String ref, int count) {
         return databases
                 .inTransaction(
                         run.organisation(),
@@ -125,7 +126,8 @@ public class CodeExportJob implements JobHandler {
                 .everything();
     }
 
-    private void writeLines(JobRun run, CodeExport export, BatchCodes codes, OutputStream out, IntConsumer written)
+    private void writeLines(
+            JobRun run, CodeExport export, BatchCodeGenerator codes, OutputStream out, IntConsumer written)
             throws IOException {
         out.write((HEADER + (export.secret() ? INNER_HEADER : "") + LINE_END).getBytes(StandardCharsets.US_ASCII));
         BaseUrl baseUrl = labelAddressFinder.of(run.organisation());
@@ -139,7 +141,8 @@ public class CodeExportJob implements JobHandler {
         }
     }
 
-    private void writeLabels(JobRun run, CodeExport export, BatchCodes codes, List<String> lines, OutputStream out)
+    private void writeLabels(
+            JobRun run, CodeExport export, BatchCodeGenerator codes, List<String> lines, OutputStream out)
             throws IOException {
         BaseUrl baseUrl = labelAddressFinder.of(run.organisation());
         String gtin = codes.gtin().value();
@@ -155,13 +158,14 @@ public class CodeExportJob implements JobHandler {
         }
     }
 
-    private void writeSheets(JobRun run, CodeExport export, BatchCodes codes, List<String> lines, OutputStream out)
+    private void writeSheets(
+            JobRun run, CodeExport export, BatchCodeGenerator codes, List<String> lines, OutputStream out)
             throws IOException {
         BaseUrl baseUrl = labelAddressFinder.of(run.organisation());
         String gtin = codes.gtin().value();
-        try (LabelSheets sheets = new LabelSheets(lines)) {
-            for (int first = export.first(); first <= export.last(); first += LabelSheets.LABELS_PER_PAGE) {
-                int last = Math.min(export.last(), first + LabelSheets.LABELS_PER_PAGE - 1);
+        try (LabelSheetPdfWriter sheets = new LabelSheetPdfWriter(lines)) {
+            for (int first = export.first(); first <= export.last(); first += LabelSheetPdfWriter.LABELS_PER_PAGE) {
+                int last = Math.min(export.last(), first + LabelSheetPdfWriter.LABELS_PER_PAGE - 1);
                 sheets.addPage(
                         gtin,
                         IntStream.rangeClosed(first, last)
@@ -174,7 +178,8 @@ public class CodeExportJob implements JobHandler {
         }
     }
 
-    private void writeCommands(JobRun run, CodeExport export, BatchCodes codes, OutputStream out) throws IOException {
+    private void writeCommands(JobRun run, CodeExport export, BatchCodeGenerator codes, OutputStream out)
+            throws IOException {
         BaseUrl baseUrl = labelAddressFinder.of(run.organisation());
         String gtin = codes.gtin().value();
         for (int item = export.first(); item <= export.last(); item++) {

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.code;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalHandler;
 import com.jitrace.app.organisation.approval.ApprovalQuestion;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
@@ -76,7 +76,7 @@ public class CodeExportService implements ApprovalHandler {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public Asking ask(String ref, String named, int first, int last) {
         String format = named.toLowerCase(Locale.ROOT);
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         if (!FORMATS.contains(format)) {
             return new NotAsked("export.format", "");
         }
@@ -125,7 +125,7 @@ public class CodeExportService implements ApprovalHandler {
     }
 
     @Override
-    public Execution execute(SignedIn decider, ApprovalRequest request) {
+    public Execution execute(SignedInUser decider, ApprovalRequest request) {
         CodeExport export = CodeExport.read(request.content());
         if (export.secret()) {
             hiddenCodeRangeRepository.add(export.ref(), export.first(), export.last());

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.code;
 
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.ProductRepository;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
 import com.jitrace.app.organisation.job.JobRun;
@@ -30,11 +30,11 @@ public class CodeIssueJob implements JobHandler {
     /** The reserved codes of a batch. It gives only their commitment. */
     public static final class Unissued {
         private final int count;
-        private final Supplier<BatchCodes> codes;
+        private final Supplier<BatchCodeGenerator> codes;
 
         private Unissued(CodeBatch batch, byte[] key) {
             this.count = batch.count();
-            this.codes = () -> new BatchCodes(batch.ref(), batch.gtin(), batch.count(), key);
+            this.codes = () -> new BatchCodeGenerator(batch.ref(), batch.gtin(), batch.count(), key);
         }
 
         /** For a small batch. */
@@ -110,10 +110,10 @@ public class CodeIssueJob implements JobHandler {
     }
 
     /** Returns the submission. */
-    public long send(SignedIn who, String ref, CommitmentTree tree) {
+    public long send(SignedInUser who, String ref, CommitmentTree tree) {
         CodeBatch batch = codeBatchRepository.find(ref).orElseThrow();
         CertifiedLicence licence = rightsQueries.findLicence(batch.licenceId()).orElseThrow();
-        codeTreeRepository.insert(new CodeTree(ref, tree));
+        codeTreeRepository.insert(new CommitmentTreeNodes(ref, tree));
         Issue issue = new Issue(
                 ref,
                 licence.brand(),
@@ -143,7 +143,7 @@ public class CodeIssueJob implements JobHandler {
         return tree.root().hex().equals(issue.root())
                 && databases.inTransaction(brand, () -> {
                     codeBatchRepository.merge(batch).sent(tree, certifiedDecisionQueries.add(certified, issue));
-                    codeTreeRepository.insert(new CodeTree(issue.batch(), tree));
+                    codeTreeRepository.insert(new CommitmentTreeNodes(issue.batch(), tree));
                     codeBatchRepository.flush();
                     // whether its labels have hidden codes is lost too, and their buyers must be able to register
                     hiddenCodeRangeRepository.add(issue.batch(), 0, issue.count() - 1);

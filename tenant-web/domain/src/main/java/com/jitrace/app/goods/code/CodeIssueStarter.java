@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.code;
 
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.JobRequest;
 import com.jitrace.app.organisation.job.JobService;
@@ -26,14 +26,14 @@ class CodeIssueStarter {
         this.codeBatchRepository = codeBatchRepository;
     }
 
-    CodeOrderService.Ordered start(SignedIn who, CodeBatch batch) {
+    CodeOrderService.Ordered start(SignedInUser who, CodeBatch batch) {
         String ref = batch.ref();
         Job job = jobService.startFor(
                 who, new JobRequest(CodeIssueJob.KIND, ref, CanonicalJson.EMPTY.with("batch", ref), batch.count()));
         return keep(who, batch, job.id());
     }
 
-    CodeOrderService.Ordered keep(SignedIn who, CodeBatch batch, String job) {
+    CodeOrderService.Ordered keep(SignedInUser who, CodeBatch batch, String job) {
         String ref = batch.ref();
         byte[] wrapped = keyring.wrapBatchKey(
                 who.organisation(), ref, keyring.derived(who.organisation()).batchKey(ref));

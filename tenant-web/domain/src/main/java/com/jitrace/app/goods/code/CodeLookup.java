@@ -70,8 +70,8 @@ public class CodeLookup {
      * <p>The label of a supplied item names its stand-in; for its maker, and for the sender of a voided supply, only while that is on its way back.
      */
     public Map<String, Code> read(OrganisationId self, Collection<String> texts) {
-        Map<String, LabelText> labels = new HashMap<>();
-        texts.forEach(text -> labels.computeIfAbsent(text, LabelText::of));
+        Map<String, ScannedLabelText> labels = new HashMap<>();
+        texts.forEach(text -> labels.computeIfAbsent(text, ScannedLabelText::of));
         Map<String, Code> codes = new HashMap<>();
         labels.forEach((text, label) -> Code.read(label.serial()).ifPresent(code -> codes.put(text, code)));
         Map<Code, IssuedItem> issued = locate(codes.values());
@@ -84,7 +84,7 @@ public class CodeLookup {
                 printed.put(
                         text, new PrintedSerial(item.gtin().value(), item.code().value()));
             } else if (item == null && label.sscc().isEmpty()) {
-                LabelText.printed(text).ifPresent(serial -> printed.put(text, serial));
+                ScannedLabelText.printed(text).ifPresent(serial -> printed.put(text, serial));
             }
         });
         Map<PrintedSerial, SerialIndex.AdoptedItem> found =
@@ -92,7 +92,7 @@ public class CodeLookup {
         Map<String, PrintedSerial> tidied = new HashMap<>();
         printed.forEach((text, serial) -> {
             if (!found.containsKey(serial) && !issued.containsKey(codes.get(text))) {
-                LabelText.tidied(text)
+                ScannedLabelText.tidied(text)
                         .filter(other -> !other.equals(serial))
                         .or(serial::withoutLot)
                         .ifPresent(other -> tidied.put(text, other));
@@ -112,7 +112,7 @@ public class CodeLookup {
     /** Those of these texts that name no item for this organisation, because they fit several. Call it outside transactions. */
     public Set<String> ambiguous(OrganisationId self, Collection<String> texts) {
         Map<String, PrintedSerial> printed = new HashMap<>();
-        texts.forEach(text -> LabelText.printed(text).ifPresent(serial -> printed.put(text, serial)));
+        texts.forEach(text -> ScannedLabelText.printed(text).ifPresent(serial -> printed.put(text, serial)));
         printed.values().retainAll(serials.ambiguous(self, Set.copyOf(printed.values())));
         return printed.keySet();
     }
@@ -202,8 +202,8 @@ public class CodeLookup {
     /** Issued codes that differ from a mistyped one in one symbol or by two neighbours that changed places, or by the keyboard, as suggestions. */
     public List<Code> nearest(String mistyped) {
         return locate(Stream.concat(
-                                Code.near(LabelText.of(mistyped).serial()).stream(),
-                                LabelText.onOtherKeyboards(mistyped).stream())
+                                Code.near(ScannedLabelText.of(mistyped).serial()).stream(),
+                                ScannedLabelText.onOtherKeyboards(mistyped).stream())
                         .toList())
                 .values()
                 .stream()
@@ -224,7 +224,7 @@ public class CodeLookup {
 
     /** Whether the typed text could be some item's hidden code, and so is no typing error. */
     public static boolean looksLikeHiddenCode(String typed) {
-        return BatchCodes.isInnerForm(typed);
+        return BatchCodeGenerator.isInnerForm(typed);
     }
 
     /** The same for a text that may be anything. One in 32 barcodes has that form too, and next to no hidden code has only digits. */

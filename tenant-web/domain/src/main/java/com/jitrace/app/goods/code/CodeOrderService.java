@@ -3,7 +3,7 @@ package com.jitrace.app.goods.code;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -68,7 +68,7 @@ public class CodeOrderService {
         if (count < 1 || count > CODES_MAX) {
             return new NotOrdered("order.count", String.format("%,d", CODES_MAX));
         }
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         String ref = batchRefGenerator.unusedRef();
         return databases.inTransaction(who.organisation(), () -> {
             reserving.alone();

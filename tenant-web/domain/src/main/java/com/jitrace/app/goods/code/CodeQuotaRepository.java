@@ -22,7 +22,7 @@ class CodeQuotaRepository {
      * that others have reserved.
      */
     void lock() {
-        if (RowLocks.lock(session, CodeQuota.class, ONLY)
+        if (RowLocks.lock(session, CodeQuotaLock.class, ONLY)
                 .filter(row -> row.id == ONLY)
                 .isEmpty()) {
             throw new IllegalStateException("the row that guards the quota is missing");

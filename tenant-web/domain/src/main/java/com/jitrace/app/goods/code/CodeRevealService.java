@@ -129,7 +129,7 @@ public class CodeRevealService {
         }
 
         /** With hidden codes and salts, for one thread. */
-        BatchCodes everything() {
+        BatchCodeGenerator everything() {
             require(purpose == CodePurpose.APPROVED_FILE);
             return batch.newCodes();
         }

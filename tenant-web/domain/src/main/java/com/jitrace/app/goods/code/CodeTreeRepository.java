@@ -19,12 +19,12 @@ class CodeTreeRepository {
     CommitmentTree treeOf(IssuedItem item) {
         return CommitmentTree.read(
                 item.batchCount(),
-                session.createQuery("select t.upperNodes from CodeTree t where t.ref = :ref", byte[].class)
+                session.createQuery("select t.upperNodes from CommitmentTreeNodes t where t.ref = :ref", byte[].class)
                         .setParameter("ref", item.ref())
                         .getSingleResult());
     }
 
-    void insert(CodeTree codeTree) {
+    void insert(CommitmentTreeNodes codeTree) {
         session.persist(codeTree);
     }
 }

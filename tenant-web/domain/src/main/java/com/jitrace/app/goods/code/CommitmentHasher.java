@@ -18,13 +18,13 @@ final class CommitmentHasher {
     private static final int CHUNKS_PER_STEP = 16;
     private static final long TELL_MILLIS = 200;
 
-    private final Supplier<BatchCodes> codes;
+    private final Supplier<BatchCodeGenerator> codes;
     private final int count;
     private final Hash[] chunks;
     private final AtomicInteger next = new AtomicInteger();
     private final AtomicInteger hashed = new AtomicInteger();
 
-    private CommitmentHasher(Supplier<BatchCodes> codes, int count) {
+    private CommitmentHasher(Supplier<BatchCodeGenerator> codes, int count) {
         this.codes = codes;
         this.count = count;
         this.chunks = new Hash[CommitmentTree.chunks(count)];
@@ -41,7 +41,7 @@ final class CommitmentHasher {
      * @param codes creates the source of codes for each thread
      * @param progress receives the number of hashed codes, on the caller's thread; an exception from it ends the work
      */
-    static CommitmentTree tree(Supplier<BatchCodes> codes, int count, int threads, LongConsumer progress)
+    static CommitmentTree tree(Supplier<BatchCodeGenerator> codes, int count, int threads, LongConsumer progress)
             throws InterruptedException {
         CommitmentHasher hashing = new CommitmentHasher(codes, count);
         ExecutorService pool = Executors.newFixedThreadPool(threads);
@@ -66,7 +66,7 @@ final class CommitmentHasher {
     }
 
     private void work() {
-        BatchCodes mine = codes.get();
+        BatchCodeGenerator mine = codes.get();
         int first = next.getAndAdd(CHUNKS_PER_STEP);
         while (first < chunks.length && !Thread.currentThread().isInterrupted()) {
             int end = Math.min(first + CHUNKS_PER_STEP, chunks.length);

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.code;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductRepository;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.suspension.Suspension;
 import com.jitrace.app.organisation.suspension.SuspensionQueries;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
@@ -65,13 +65,13 @@ public class QuotaReservation {
      *
      * @param who user of the brand in whose name the codes are issued
      */
-    public CodeOrderService.Order reserve(SignedIn who, String ref, String productId, int count) {
+    public CodeOrderService.Order reserve(SignedInUser who, String ref, String productId, int count) {
         return reserve(ref, productId, count, batch -> codeIssueStarter.start(who, batch));
     }
 
     /** The same for a caller that sends the issue itself, by {@link CodeIssueJob}; its job may be "". */
     public CodeOrderService.Order reserveWithoutIssue(
-            SignedIn who, String ref, String productId, int count, String job) {
+            SignedInUser who, String ref, String productId, int count, String job) {
         return reserve(ref, productId, count, batch -> codeIssueStarter.keep(who, batch, job));
     }
 

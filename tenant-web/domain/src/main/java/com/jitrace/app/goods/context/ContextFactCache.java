@@ -9,9 +9,9 @@ import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.spi.packfile.Fact;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -33,7 +33,7 @@ class ContextFactCache {
     private final LotRepository lotRepository;
     private final ReadModelQueries readModelQueries;
     private final QueryCache cache;
-    private final FileFacts fileFacts;
+    private final AttachedFileFacts fileFacts;
     private final ProductRepository productRepository;
     private final BatchProductQueries batchProductQueries;
 
@@ -43,7 +43,7 @@ class ContextFactCache {
             LotRepository lotRepository,
             ReadModelQueries readModelQueries,
             QueryCache cache,
-            FileFacts fileFacts,
+            AttachedFileFacts fileFacts,
             ProductRepository productRepository,
             BatchProductQueries batchProductQueries) {
         this.fileFacts = fileFacts;
@@ -91,8 +91,8 @@ class ContextFactCache {
                 .collect(Collectors.toSet());
     }
 
-    FileFacts.OfItems files(OwnRules rules, String ref, Run.Span items) {
-        return rules.uses(Fact.Scope.FILE) ? fileFacts.of(rules.file(), ref, items) : FileFacts.NONE;
+    AttachedFileFacts.OfItems files(OwnRules rules, String ref, ItemStateRun.Span items) {
+        return rules.uses(Fact.Scope.FILE) ? fileFacts.of(rules.file(), ref, items) : AttachedFileFacts.NONE;
     }
 
     List<RecallFlag> recalls() {

@@ -2,13 +2,13 @@ package com.jitrace.app.goods.context;
 
 import com.jitrace.app.extension.PackCaller;
 import com.jitrace.app.extension.PackItem;
-import com.jitrace.app.extension.ShownSection;
+import com.jitrace.app.extension.PackPageSection;
 import com.jitrace.app.geo.TimeZones;
-import com.jitrace.app.goods.catalogue.PastSheet;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.goods.catalogue.ProductDataVersion;
 import com.jitrace.app.goods.catalogue.ProductVersionRepository;
-import com.jitrace.app.goods.context.LabelAddress.Selector;
+import com.jitrace.app.goods.context.ElectronicLabelAddress.Selector;
 import com.jitrace.app.goods.translation.BrandPhraseRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -36,10 +36,10 @@ public class ElectronicLabelFinder {
      * @param failed whether a pack has failed; a label is whole or not given at all, because the law may ask for each part
      */
     public record Edition(
-            LabelAddress address,
+            ElectronicLabelAddress address,
             String product,
             LocalDate since,
-            List<ShownSection> sections,
+            List<PackPageSection> sections,
             List<Locale> languages,
             boolean failed) {
         public String name(Texts text) {
@@ -60,7 +60,7 @@ public class ElectronicLabelFinder {
      * @param meant empty if the address fits several, or none
      * @param all newest first; none for a product without electronic labels
      */
-    public record Editions(LabelAddress asked, Optional<Edition> meant, List<Edition> all) {}
+    public record Editions(ElectronicLabelAddress asked, Optional<Edition> meant, List<Edition> all) {}
 
     private final Databases databases;
     private final ProductCatalogue productCatalogue;
@@ -95,16 +95,16 @@ public class ElectronicLabelFinder {
     }
 
     /** @param wanted the reader's languages, best first */
-    public Editions find(OrganisationId brand, LabelAddress asked, List<Locale> wanted) {
+    public Editions find(OrganisationId brand, ElectronicLabelAddress asked, List<Locale> wanted) {
         return productCatalogue
                 .withGtin(brand, asked.gtin())
                 .map(product -> find(brand, product, asked, wanted))
                 .orElse(new Editions(asked, Optional.empty(), List.of()));
     }
 
-    private Editions find(OrganisationId brand, Product product, LabelAddress asked, List<Locale> wanted) {
+    private Editions find(OrganisationId brand, Product product, ElectronicLabelAddress asked, List<Locale> wanted) {
         List<Edition> all = new ArrayList<>();
-        for (PastSheet past :
+        for (ProductDataVersion past :
                 databases.readOnly(brand, () -> productVersionRepository.withDistinctAttributes(product.id()))) {
             edition(brand, product, past, wanted)
                     .filter(one -> all.stream().noneMatch(one::isSameAs))
@@ -123,7 +123,7 @@ public class ElectronicLabelFinder {
         return new Editions(asked, meant, List.copyOf(all));
     }
 
-    private Optional<PastSheet> sheet(Product product, LabelAddress asked) {
+    private Optional<ProductDataVersion> sheet(Product product, ElectronicLabelAddress asked) {
         if (asked.by() == Selector.VERSION) {
             return Optional.of(asked.value())
                     .filter(digits -> digits.matches("[0-9]{1,9}"))
@@ -136,21 +136,22 @@ public class ElectronicLabelFinder {
                 .flatMap(time -> productVersionRepository.sheetAt(product.id(), time));
     }
 
-    private Optional<Edition> edition(OrganisationId brand, Product product, PastSheet past, List<Locale> wanted) {
+    private Optional<Edition> edition(
+            OrganisationId brand, Product product, ProductDataVersion past, List<Locale> wanted) {
         List<PackItem> items = databases.readOnly(
                 brand, () -> itemContextFactory.ofProduct(product.id(), product.gtin(), past.sheet(), clock.instant()));
-        List<Optional<List<ShownSection>>> answers = items.stream()
+        List<Optional<List<PackPageSection>>> answers = items.stream()
                 .map(item -> packCaller.electronicLabel(
                         item.translatedBy(values -> brandPhraseRepository.of(brand, values)), wanted))
                 .toList();
         List<Optional<String>> vintages =
                 items.stream().map(packCaller::labelVintage).toList();
-        LabelAddress address = vintages.stream()
+        ElectronicLabelAddress address = vintages.stream()
                 .flatMap(Optional::stream)
                 .filter(vintage -> !vintage.isEmpty())
                 .findFirst()
-                .map(vintage -> new LabelAddress(product.gtin(), Selector.VINTAGE, vintage))
-                .orElse(new LabelAddress(product.gtin(), Selector.VERSION, String.valueOf(past.version())));
+                .map(vintage -> new ElectronicLabelAddress(product.gtin(), Selector.VINTAGE, vintage))
+                .orElse(new ElectronicLabelAddress(product.gtin(), Selector.VERSION, String.valueOf(past.version())));
         return Optional.of(new Edition(
                         address,
                         past.sheet()

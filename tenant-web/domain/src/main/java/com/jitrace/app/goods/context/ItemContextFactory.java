@@ -9,7 +9,7 @@ import com.jitrace.app.extension.PassportValues;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductData;
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
@@ -17,12 +17,12 @@ import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.JourneyGrouper;
 import com.jitrace.app.sync.readmodel.JourneyGrouper.SharedJourney;
 import com.jitrace.app.sync.readmodel.RecallFlag;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.UnitRepository;
-import com.jitrace.app.text.PhraseBook;
+import com.jitrace.app.text.BrandTranslations;
 import com.jitrace.spi.Circumstances;
 import com.jitrace.spi.ItemContext;
 import com.jitrace.spi.packfile.Fact;
@@ -91,32 +91,34 @@ public class ItemContextFactory {
     }
 
     /** @param spans ascending and disjoint */
-    public List<ItemGroup> of(ContextQuery query, String ref, List<Run.Span> spans) {
+    public List<SimilarItemGroup> of(ItemContextPurpose query, String ref, List<ItemStateRun.Span> spans) {
         return batch(
                         query,
                         ref,
-                        new Run.Span(spans.getFirst().first(), spans.getLast().last()))
+                        new ItemStateRun.Span(
+                                spans.getFirst().first(), spans.getLast().last()))
                 .map(batch -> batch.groups(journeyGrouper.of(ref, spans, batch.cuts())))
                 .orElse(List.of());
     }
 
     /** The items of a step as they were right after it, with their present lot and recalls; without those for which it was corrected. */
-    public List<ItemGroup> after(ContextQuery query, ItemEvent step) {
-        return batch(query, step.ref(), new Run.Span(step.first(), step.last()))
+    public List<SimilarItemGroup> after(ItemContextPurpose query, ItemEvent step) {
+        return batch(query, step.ref(), new ItemStateRun.Span(step.first(), step.last()))
                 .map(batch -> batch.groups(leftBy(step, journeyGrouper.upTo(step, batch.cuts()))))
                 .orElse(List.of());
     }
 
     /** The same for many steps. Those of single items, such as a till's sales, share their queries. */
-    public Map<ItemEvent.Id, List<ItemGroup>> after(Function<ItemEvent, ContextQuery> queries, List<ItemEvent> steps) {
-        Map<ItemEvent.Id, List<ItemGroup>> groups = new HashMap<>();
+    public Map<ItemEvent.Id, List<SimilarItemGroup>> after(
+            Function<ItemEvent, ItemContextPurpose> queries, List<ItemEvent> steps) {
+        Map<ItemEvent.Id, List<SimilarItemGroup>> groups = new HashMap<>();
         Map<ItemEvent.Id, OfBatch> batches = new HashMap<>();
         Map<String, List<ItemEvent>> single = new HashMap<>();
         for (ItemEvent step : steps) {
             if (step.first() < step.last()) {
                 groups.put(step.id(), after(queries.apply(step), step));
             } else {
-                batch(queries.apply(step), step.ref(), new Run.Span(step.first(), step.last()))
+                batch(queries.apply(step), step.ref(), new ItemStateRun.Span(step.first(), step.last()))
                         .ifPresent(batch -> {
                             batches.put(step.id(), batch);
                             single.computeIfAbsent(step.ref(), ref -> new ArrayList<>())
@@ -126,7 +128,7 @@ public class ItemContextFactory {
         }
         for (List<ItemEvent> some : single.values()) {
             Map<ItemEvent.Id, List<SharedJourney>> journeys = journeyGrouper.upTo(some, Set.of());
-            PastSteps past = pastSteps(
+            PackHistoryBuilder past = pastSteps(
                     queries.apply(some.getFirst()), journeys.values().stream().flatMap(List::stream));
             some.forEach(step -> groups.put(
                     step.id(),
@@ -139,7 +141,7 @@ public class ItemContextFactory {
     private static List<SharedJourney> leftBy(ItemEvent step, List<SharedJourney> journeys) {
         return journeys.stream()
                 .map(journey -> new SharedJourney(
-                        new Run(
+                        new ItemStateRun(
                                 journey.run().first(),
                                 journey.run().last(),
                                 step.prior()
@@ -149,8 +151,8 @@ public class ItemContextFactory {
                 .toList();
     }
 
-    private PastSteps pastSteps(ContextQuery query, Stream<SharedJourney> journeys) {
-        return new PastSteps(
+    private PackHistoryBuilder pastSteps(ItemContextPurpose query, Stream<SharedJourney> journeys) {
+        return new PackHistoryBuilder(
                 partnershipRepository,
                 commitmentOpeningRepository,
                 query,
@@ -194,7 +196,7 @@ public class ItemContextFactory {
     }
 
     private static String statusAfter(ItemEvent step) {
-        return switch (PastSteps.name(step)) {
+        return switch (PackHistoryBuilder.name(step)) {
             case "release", "commission", "return", "take-out", "void" -> ItemState.RELEASED;
             case "build-in" -> ItemState.CONSUMED;
             case "sell", "claim" -> ItemState.SOLD;
@@ -215,7 +217,7 @@ public class ItemContextFactory {
         return values;
     }
 
-    private Optional<OfBatch> batch(ContextQuery query, String ref, Run.Span all) {
+    private Optional<OfBatch> batch(ItemContextPurpose query, String ref, ItemStateRun.Span all) {
         BrandPacks brand = enabledPackCache.of();
         return brand.enabled().isEmpty() && query.own().isEmpty()
                 ? Optional.empty()
@@ -226,10 +228,11 @@ public class ItemContextFactory {
     }
 
     /** For rules a pack's passport also marks a product as one of its industry, so that empty product fields switch no stop off. */
-    private List<EnabledPack> concerned(ContextQuery query, BrandPacks brand, ContextFactCache.Described product) {
+    private List<EnabledPack> concerned(
+            ItemContextPurpose query, BrandPacks brand, ContextFactCache.Described product) {
         return Stream.concat(brand.enabled().stream(), query.own().map(OwnRules::enabled).stream())
                 .filter(one -> one.pack().concerns(product.sheet().attributes())
-                        || (query.purpose() == ContextQuery.Purpose.RULES
+                        || (query.purpose() == ItemContextPurpose.Purpose.RULES
                                 && !passport(one, product.product().id(), Optional.empty())
                                         .isEmpty()))
                 .toList();
@@ -237,17 +240,17 @@ public class ItemContextFactory {
 
     private final class OfBatch {
 
-        private final ContextQuery query;
+        private final ItemContextPurpose query;
         private final String ref;
         private final ContextFactCache.Described described;
         private final List<EnabledPack> enabled;
-        private final FileFacts.OfItems files;
+        private final AttachedFileFacts.OfItems files;
         private final Map<String, Map<Integer, Map<String, String>>> ownPassports = new HashMap<>();
 
         OfBatch(
-                ContextQuery query,
+                ItemContextPurpose query,
                 String ref,
-                Run.Span all,
+                ItemStateRun.Span all,
                 ContextFactCache.Described described,
                 List<EnabledPack> enabled) {
 
@@ -257,7 +260,7 @@ public class ItemContextFactory {
             this.enabled = enabled;
             this.files = query.own()
                     .map(own -> contextFactCache.files(own, ref, all))
-                    .orElse(FileFacts.NONE);
+                    .orElse(AttachedFileFacts.NONE);
             for (EnabledPack one : enabled) {
                 passports.forEach(source -> ownPassports.put(
                         one.pack().id(), source.individual(one.pack().id(), ref, all.first(), all.last())));
@@ -280,34 +283,34 @@ public class ItemContextFactory {
                     .collect(Collectors.toSet());
         }
 
-        List<ItemGroup> groups(List<SharedJourney> journeys) {
+        List<SimilarItemGroup> groups(List<SharedJourney> journeys) {
             return groups(journeys, pastSteps(query, journeys.stream()));
         }
 
-        List<ItemGroup> groups(List<SharedJourney> journeys, PastSteps steps) {
-            List<ItemGroup> groups = new ArrayList<>();
+        List<SimilarItemGroup> groups(List<SharedJourney> journeys, PackHistoryBuilder steps) {
+            List<SimilarItemGroup> groups = new ArrayList<>();
             for (SharedJourney journey : journeys) {
                 List<PackItem> items = enabled.stream()
                         .map(pack -> new PackItem(
                                 pack,
                                 context(pack, journey, steps),
                                 circumstances(pack, journey.run()),
-                                PhraseBook.EMPTY))
+                                BrandTranslations.EMPTY))
                         .toList();
-                Run run = journey.run();
+                ItemStateRun run = journey.run();
                 if (!groups.isEmpty()
                         && groups.getLast().run().last() + 1 == run.first()
                         && groups.getLast().run().state().equals(run.state())
                         && groups.getLast().packs().equals(items)) {
-                    run = new Run(groups.removeLast().run().first(), run.last(), run.state());
+                    run = new ItemStateRun(groups.removeLast().run().first(), run.last(), run.state());
                 }
-                groups.add(new ItemGroup(ref, run, items));
+                groups.add(new SimilarItemGroup(ref, run, items));
             }
             return groups;
         }
 
         /** Only the brand's own rules declare kinds of files. */
-        private Circumstances circumstances(EnabledPack pack, Run run) {
+        private Circumstances circumstances(EnabledPack pack, ItemStateRun run) {
             return pack.own().filter(own -> own.uses(Fact.Scope.FILE)).isEmpty()
                     ? Circumstances.NONE
                     : new Circumstances(
@@ -326,7 +329,7 @@ public class ItemContextFactory {
                     : contextFactCache.lot(described.product().id(), query.releaseLot());
         }
 
-        private ItemContext context(EnabledPack pack, SharedJourney journey, PastSteps steps) {
+        private ItemContext context(EnabledPack pack, SharedJourney journey, PackHistoryBuilder steps) {
             Product product = described.product();
             ItemState state = journey.run().state();
             Optional<ProductionLot> lot = storedLot(state);
@@ -342,7 +345,7 @@ public class ItemContextFactory {
                     product(
                             pack,
                             product.gtin(),
-                            query.purpose() == ContextQuery.Purpose.CONSUMER
+                            query.purpose() == ItemContextPurpose.Purpose.CONSUMER
                                     ? contextFactCache.asReleased(described, journey.events())
                                     : described.sheet()),
                     lot(pack, lot),
@@ -357,7 +360,7 @@ public class ItemContextFactory {
 
         /** A release can name a lot that is not stored yet. */
         private Optional<ItemContext.Lot> lot(EnabledPack pack, Optional<ProductionLot> stored) {
-            LotDays days = stored.map(ProductionLot::days).orElse(LotDays.NONE);
+            LotDates days = stored.map(ProductionLot::days).orElse(LotDates.NONE);
             return Optional.of(stored.map(ProductionLot::label).orElse(query.releaseLot()))
                     .filter(label -> !label.isEmpty())
                     .map(label -> new ItemContext.Lot(
@@ -382,7 +385,7 @@ public class ItemContextFactory {
             return flags;
         }
 
-        private boolean concerns(RecallFlag recall, Run run) {
+        private boolean concerns(RecallFlag recall, ItemStateRun run) {
             return recall.target().scope().equals("unit")
                     ? unitRepository.around(run.state().unit()).stream()
                             .anyMatch(unit -> unit.id().equals(recall.target().target()))

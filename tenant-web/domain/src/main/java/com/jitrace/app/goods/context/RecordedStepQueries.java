@@ -3,11 +3,11 @@ package com.jitrace.app.goods.context;
 import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.sync.document.CommitmentOpening;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
-import com.jitrace.app.sync.document.SealedStep;
+import com.jitrace.app.sync.document.CommittedStep;
 import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.JourneyGrouper;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.spi.packfile.StepDefinition;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -22,7 +22,7 @@ public final class RecordedStepQueries {
     private static final String OWN = OwnRules.PACK + ".";
 
     /** @param values empty for a step without own values */
-    public record RecordedStep(ItemEvent event, Optional<SealedStep> values) {}
+    public record RecordedStep(ItemEvent event, Optional<CommittedStep> values) {}
 
     private final JourneyGrouper.SharedJourney journey;
     private final Map<String, CommitmentOpening> openings;
@@ -33,7 +33,7 @@ public final class RecordedStepQueries {
             String ref,
             int index) {
         this.journey = journeyGrouper
-                .of(ref, List.of(new Run.Span(index, index)), Set.of())
+                .of(ref, List.of(new ItemStateRun.Span(index, index)), Set.of())
                 .getFirst();
         this.openings =
                 commitmentOpeningRepository
@@ -58,9 +58,9 @@ public final class RecordedStepQueries {
                     .map(StepDocument::step)
                     .filter(id -> id.startsWith(OWN))
                     .map(id -> id.substring(OWN.length()))
-                    .orElse(PastSteps.name(event));
+                    .orElse(PackHistoryBuilder.name(event));
             if (name.equals(step.id())) {
-                return Optional.of(new RecordedStep(event, opening.flatMap(SealedStep::of)));
+                return Optional.of(new RecordedStep(event, opening.flatMap(CommittedStep::of)));
             } else if (step.endedBy().contains(name)) {
                 break;
             }

@@ -3,9 +3,9 @@ package com.jitrace.app.goods.custody;
 import com.jitrace.app.goods.expected.ExpectedGoods;
 import com.jitrace.app.goods.expected.ExpectedGoods.UnitState;
 import com.jitrace.app.goods.expected.ItemMap;
-import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
-import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
@@ -22,12 +22,12 @@ import java.util.function.Predicate;
  */
 public final class CustodyCheck {
     /** @param other the party or the unit for the message, or "" */
-    private record Found(BlockReason why, String other) {
-        static Optional<Found> of(BlockReason why) {
+    private record Found(MovementBlockReason why, String other) {
+        static Optional<Found> of(MovementBlockReason why) {
             return Optional.of(new Found(why, ""));
         }
 
-        static Optional<Found> of(BlockReason why, String other) {
+        static Optional<Found> of(MovementBlockReason why, String other) {
             return Optional.of(new Found(why, other));
         }
     }
@@ -61,7 +61,7 @@ public final class CustodyCheck {
      */
     public List<BlockedGoods> itemsOfPartner(List<BatchItems> items, Predicate<String> silent, String addressee) {
         return items(items, state -> switch (state.status()) {
-            case "" -> Found.of(BlockReason.NOT_WITH_PARTNER);
+            case "" -> Found.of(MovementBlockReason.NOT_WITH_PARTNER);
             case ItemState.RELEASED, ExpectedGoods.UNSURE ->
                 withPartner(goods.bestKnownCustody(state), silent, addressee);
             default -> over(state);
@@ -72,17 +72,17 @@ public final class CustodyCheck {
     public Optional<BlockedGoods> unitOfPartner(String id, Predicate<String> silent, String addressee) {
         return goods.topmost(id)
                 .flatMap(unit -> withPartner(unit.custody(), silent, addressee))
-                .map(found -> BlockedGoods.of(found.why(), NamedGoods.unit(id), found.other()));
+                .map(found -> BlockedGoods.of(found.why(), ItemRangeOrUnit.unit(id), found.other()));
     }
 
     private Optional<Found> withPartner(ItemState.Custody custody, Predicate<String> silent, String addressee) {
         String partner = custody.holder();
         if (partner.equals(author) || partner.isEmpty()) {
-            return Found.of(BlockReason.NOT_WITH_PARTNER);
+            return Found.of(MovementBlockReason.NOT_WITH_PARTNER);
         } else if (!silent.test(partner)) {
-            return Found.of(BlockReason.PARTNER_RECORDS, partner);
+            return Found.of(MovementBlockReason.PARTNER_RECORDS, partner);
         }
-        return partner.equals(addressee) ? Found.of(BlockReason.WITH_ADDRESSEE, partner) : NOTHING;
+        return partner.equals(addressee) ? Found.of(MovementBlockReason.WITH_ADDRESSEE, partner) : NOTHING;
     }
 
     private List<BlockedGoods> items(List<BatchItems> items, Function<ItemState, Optional<Found>> obstacle) {
@@ -90,7 +90,7 @@ public final class CustodyCheck {
         for (ItemMap.Part<ItemState> part : goods.states(items)) {
             obstacle.apply(part.value())
                     .map(found -> BlockedGoods.of(
-                            found.why(), NamedGoods.items(part.ref(), part.first(), part.last()), found.other()))
+                            found.why(), ItemRangeOrUnit.items(part.ref(), part.first(), part.last()), found.other()))
                     .ifPresent(blocked -> add(all, blocked));
         }
         return all;
@@ -115,16 +115,20 @@ public final class CustodyCheck {
                 .filter(UnitState::sure)
                 .flatMap(unit -> switch (act) {
                     case RECEIVE ->
-                        unit.isTopmost() ? awaited(unit.custody()) : Found.of(BlockReason.PACKED, unit.inside());
-                    case UNPACK -> unit.inside().equals(from) ? NOTHING : Found.of(BlockReason.NOT_INSIDE, from);
+                        unit.isTopmost()
+                                ? awaited(unit.custody())
+                                : Found.of(MovementBlockReason.PACKED, unit.inside());
+                    case UNPACK ->
+                        unit.inside().equals(from) ? NOTHING : Found.of(MovementBlockReason.NOT_INSIDE, from);
                     // recording the shipment first takes the case off its pallet
                     case SHIP ->
                         unit.isTopmost() || mayUnpack.getAsBoolean()
                                 ? around(id)
-                                : Found.of(BlockReason.PACKED, unit.inside());
-                    default -> unit.isTopmost() ? inHand(unit.custody()) : Found.of(BlockReason.PACKED, unit.inside());
+                                : Found.of(MovementBlockReason.PACKED, unit.inside());
+                    default ->
+                        unit.isTopmost() ? inHand(unit.custody()) : Found.of(MovementBlockReason.PACKED, unit.inside());
                 })
-                .map(found -> BlockedGoods.of(found.why(), NamedGoods.unit(id), found.other()));
+                .map(found -> BlockedGoods.of(found.why(), ItemRangeOrUnit.unit(id), found.other()));
     }
 
     private Optional<Found> around(String id) {
@@ -135,9 +139,9 @@ public final class CustodyCheck {
     public Optional<BlockedGoods> around(Act act, String id) {
         Optional<UnitState> holder = act == Act.UNPACK ? goods.topmost(id) : goods.unit(id);
         return holder.filter(UnitState::sure)
-                .flatMap(
-                        unit -> unit.isTopmost() ? inHand(unit.custody()) : Found.of(BlockReason.PACKED, unit.inside()))
-                .map(found -> BlockedGoods.of(found.why(), NamedGoods.unit(id), found.other()));
+                .flatMap(unit ->
+                        unit.isTopmost() ? inHand(unit.custody()) : Found.of(MovementBlockReason.PACKED, unit.inside()))
+                .map(found -> BlockedGoods.of(found.why(), ItemRangeOrUnit.unit(id), found.other()));
     }
 
     private Optional<Found> found(Act act, ItemState state, String unit) {
@@ -149,7 +153,7 @@ public final class CustodyCheck {
             case RECEIVE -> received(state);
             case RETURN -> returned(state);
             case PACK -> held(state).or(() -> loose(state));
-            case UNPACK -> state.unit().equals(unit) ? NOTHING : Found.of(BlockReason.NOT_INSIDE, unit);
+            case UNPACK -> state.unit().equals(unit) ? NOTHING : Found.of(MovementBlockReason.NOT_INSIDE, unit);
             default -> held(state);
         };
     }
@@ -165,7 +169,7 @@ public final class CustodyCheck {
         if (!isTold(state) || state.status().equals(ItemState.ISSUED)) {
             return NOTHING;
         }
-        return state.status().equals(ItemState.RELEASED) ? Found.of(BlockReason.RELEASED) : over(state);
+        return state.status().equals(ItemState.RELEASED) ? Found.of(MovementBlockReason.RELEASED) : over(state);
     }
 
     private Optional<Found> returned(ItemState state) {
@@ -173,7 +177,7 @@ public final class CustodyCheck {
             return NOTHING;
         }
         return state.status().equals(ItemState.RELEASED) || state.status().equals(ItemState.ISSUED)
-                ? Found.of(BlockReason.NOT_SOLD)
+                ? Found.of(MovementBlockReason.NOT_SOLD)
                 : over(state);
     }
 
@@ -181,7 +185,7 @@ public final class CustodyCheck {
         if (own && state.status().isEmpty()) {
             return NOTHING;
         } else if (state.status().isEmpty()) {
-            return Found.of(BlockReason.NOT_SENT);
+            return Found.of(MovementBlockReason.NOT_SENT);
         } else if (!state.status().equals(ItemState.RELEASED)) {
             return over(state);
         }
@@ -189,7 +193,7 @@ public final class CustodyCheck {
         if (custody.isPresent()
                 && custody.get().addressee().equals(author)
                 && !state.unit().isEmpty()) {
-            return Found.of(BlockReason.COMES_PACKED, goods.outermost(state.unit()));
+            return Found.of(MovementBlockReason.COMES_PACKED, goods.outermost(state.unit()));
         }
         return custody.flatMap(this::awaited);
     }
@@ -200,8 +204,8 @@ public final class CustodyCheck {
         }
         return Found.of(
                 custody.custodian().equals(author) && custody.addressee().isEmpty()
-                        ? BlockReason.HELD
-                        : BlockReason.NOT_SENT);
+                        ? MovementBlockReason.HELD
+                        : MovementBlockReason.NOT_SENT);
     }
 
     /**
@@ -210,31 +214,31 @@ public final class CustodyCheck {
      */
     private Optional<Found> held(ItemState state) {
         if (state.status().isEmpty()) {
-            return own ? NOTHING : Found.of(BlockReason.NOT_HELD);
+            return own ? NOTHING : Found.of(MovementBlockReason.NOT_HELD);
         }
         return state.status().equals(ItemState.RELEASED) ? goods.custody(state).flatMap(this::inHand) : over(state);
     }
 
     private Optional<Found> inHand(ItemState.Custody custody) {
         if (custody.addressee().equals(author)) {
-            return Found.of(BlockReason.TO_RECEIVE);
+            return Found.of(MovementBlockReason.TO_RECEIVE);
         } else if (!custody.custodian().equals(author)) {
-            return Found.of(BlockReason.NOT_HELD);
+            return Found.of(MovementBlockReason.NOT_HELD);
         }
-        return custody.addressee().isEmpty() ? NOTHING : Found.of(BlockReason.UNDER_WAY, custody.addressee());
+        return custody.addressee().isEmpty() ? NOTHING : Found.of(MovementBlockReason.UNDER_WAY, custody.addressee());
     }
 
     private static Optional<Found> loose(ItemState state) {
-        return state.unit().isEmpty() ? NOTHING : Found.of(BlockReason.PACKED, state.unit());
+        return state.unit().isEmpty() ? NOTHING : Found.of(MovementBlockReason.PACKED, state.unit());
     }
 
     private static Optional<Found> over(ItemState state) {
         return switch (state.status()) {
-            case ItemState.ISSUED -> Found.of(BlockReason.NOT_RELEASED);
-            case ItemState.SOLD -> Found.of(BlockReason.SOLD);
-            case ItemState.CANCELLED -> Found.of(BlockReason.CANCELLED);
-            case ItemState.DESTROYED -> Found.of(BlockReason.DESTROYED);
-            case ItemState.CONSUMED -> Found.of(BlockReason.BUILT_IN);
+            case ItemState.ISSUED -> Found.of(MovementBlockReason.NOT_RELEASED);
+            case ItemState.SOLD -> Found.of(MovementBlockReason.SOLD);
+            case ItemState.CANCELLED -> Found.of(MovementBlockReason.CANCELLED);
+            case ItemState.DESTROYED -> Found.of(MovementBlockReason.DESTROYED);
+            case ItemState.CONSUMED -> Found.of(MovementBlockReason.BUILT_IN);
             default -> NOTHING;
         };
     }

@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.GoodsGroup;
+import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.sync.readmodel.GoodsSumQueries;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -132,7 +132,7 @@ public class HeldGoodsService {
                 .max()
                 .orElse(0);
         TransitTime time = new TransitTime(goodsSumQueries.usualTransitMillis(
-                GoodsGroup.of(row.ref(), row.run().state())));
+                GoodsSumKey.of(row.ref(), row.run().state())));
         return new UnderWay(
                 lot(row), row.run().state().addressee(), since, since > 0 && unitOfWork.now() > time.due(since));
     }

@@ -1,10 +1,10 @@
 package com.jitrace.app.goods.custody;
 
 import com.jitrace.app.goods.code.IssuedBatch;
-import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
-import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.VisibleCodeReader;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -15,11 +15,11 @@ import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.document.DocumentRepository;
 import com.jitrace.app.sync.readmodel.ItemRun;
+import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
-import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.RunRepository;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -42,7 +42,7 @@ public class RecalledGoodsService {
      * @param inHand how many of them this organisation has now and could sell
      */
     public record Recalled(
-            OrganisationId brand, String productId, String ref, Run.Span items, Words words, int inHand) {
+            OrganisationId brand, String productId, String ref, ItemStateRun.Span items, Words words, int inHand) {
         public int count() {
             return items.last() - items.first() + 1;
         }
@@ -52,15 +52,16 @@ public class RecalledGoodsService {
     public record Words(String reason, String remedy) {}
 
     /** The range from the first to the last of the relevant items of a batch. */
-    private record Hull(IssuedBatch batch, Run.Span span) {}
+    private record Hull(IssuedBatch batch, ItemStateRun.Span span) {}
 
-    private record Flagged(Hull hull, Run.Span span, Words words) {
+    private record Flagged(Hull hull, ItemStateRun.Span span, Words words) {
         boolean goesOnWith(Flagged next) {
             return hull.equals(next.hull) && words.equals(next.words) && next.span.first() <= span.last() + 1;
         }
 
         Flagged and(Flagged next) {
-            return new Flagged(hull, new Run.Span(span.first(), Math.max(span.last(), next.span.last())), words);
+            return new Flagged(
+                    hull, new ItemStateRun.Span(span.first(), Math.max(span.last(), next.span.last())), words);
         }
     }
 
@@ -70,7 +71,7 @@ public class RecalledGoodsService {
     private final ReadModelQueries readModelQueries;
     private final DocumentRepository documentRepository;
     private final UnitRepository unitRepository;
-    private final RunRepository runRepository;
+    private final ItemRunRepository itemRunRepository;
 
     @Inject
     RecalledGoodsService(
@@ -80,14 +81,14 @@ public class RecalledGoodsService {
             ReadModelQueries readModelQueries,
             DocumentRepository documentRepository,
             UnitRepository unitRepository,
-            RunRepository runRepository) {
+            ItemRunRepository itemRunRepository) {
         this.unitOfWork = unitOfWork;
         this.organisationDirectory = organisationDirectory;
         this.visibleCodeReader = visibleCodeReader;
         this.readModelQueries = readModelQueries;
         this.documentRepository = documentRepository;
         this.unitRepository = unitRepository;
-        this.runRepository = runRepository;
+        this.itemRunRepository = itemRunRepository;
     }
 
     /** The recalled goods that the signed-in organisation holds or expects, without its own products, whose recalls it decided itself. */
@@ -106,7 +107,7 @@ public class RecalledGoodsService {
             if (!hasRecalls(party.tenant())) {
                 continue;
             }
-            List<Hull> hulls = unitOfWork.inDatabaseOf(self, () -> runRepository.boundsAt(party.id())).stream()
+            List<Hull> hulls = unitOfWork.inDatabaseOf(self, () -> itemRunRepository.boundsAt(party.id())).stream()
                     .flatMap(items -> hull(self, items).stream())
                     .toList();
             List<Flagged> flagged = flagged(party.tenant(), hulls);
@@ -121,7 +122,7 @@ public class RecalledGoodsService {
     }
 
     /** The recalled items of a share; the caller has checked that the organisation holds them. */
-    public List<BlockedGoods> among(OrganisationId self, BrandShare share) {
+    public List<BlockedGoods> among(OrganisationId self, SelectionBrandShare share) {
         List<Hull> hulls = share.items().stream()
                 .flatMap(items -> hull(self, items).stream())
                 .toList();
@@ -130,10 +131,11 @@ public class RecalledGoodsService {
             for (BatchItems some : share.items()) {
                 if (some.batch().equals(flag.hull().batch().ref())) {
                     some.ranges().ranges().stream()
-                            .flatMap(range -> flag.span().and(new Run.Span(range.first(), range.last())).stream())
+                            .flatMap(range ->
+                                    flag.span().and(new ItemStateRun.Span(range.first(), range.last())).stream())
                             .map(both -> new BlockedGoods(
-                                    BlockReason.RECALLED,
-                                    NamedGoods.items(some.batch(), both.first(), both.last()),
+                                    MovementBlockReason.RECALLED,
+                                    ItemRangeOrUnit.items(some.batch(), both.first(), both.last()),
                                     flag.words().reason(),
                                     flag.words().remedy()))
                             .forEach(all::add);
@@ -145,12 +147,12 @@ public class RecalledGoodsService {
 
     /** Whether an item is recalled; the caller has checked that the organisation may see it. */
     boolean isRecalled(IssuedBatch batch, int index) {
-        return !flagged(batch.brand(), List.of(new Hull(batch, new Run.Span(index, index))))
+        return !flagged(batch.brand(), List.of(new Hull(batch, new ItemStateRun.Span(index, index))))
                 .isEmpty();
     }
 
     private Optional<Hull> hull(OrganisationId self, BatchItems items) {
-        Run.Span span = new Run.Span(
+        ItemStateRun.Span span = new ItemStateRun.Span(
                 items.ranges().ranges().get(0).first(), items.ranges().last());
         return visibleCodeReader.findBatch(self, items.batch()).map(batch -> new Hull(batch, span));
     }
@@ -204,20 +206,20 @@ public class RecalledGoodsService {
     }
 
     /** The items of a batch that a recall covers; call it in the brand's database. */
-    private List<Run.Span> spans(RecallFlag.Target target, IssuedBatch batch) {
-        Run.Span whole = new Run.Span(0, batch.batchCount() - 1);
+    private List<ItemStateRun.Span> spans(RecallFlag.Target target, IssuedBatch batch) {
+        ItemStateRun.Span whole = new ItemStateRun.Span(0, batch.batchCount() - 1);
         return switch (target.scope()) {
             case "product" -> target.target().equals(batch.productId()) ? List.of(whole) : List.of();
             case "batch", "items" ->
                 target.target().equals(batch.ref())
-                        ? List.of(new Run.Span(target.first(), Math.min(target.last(), whole.last())))
+                        ? List.of(new ItemStateRun.Span(target.first(), Math.min(target.last(), whole.last())))
                         : List.of();
             case "lot" -> spans(readModelQueries.madeIn(target.target()), batch);
             default -> spans(unitRepository.contents(target.target()), batch);
         };
     }
 
-    private static List<Run.Span> spans(List<ItemRun> rows, IssuedBatch batch) {
+    private static List<ItemStateRun.Span> spans(List<ItemRun> rows, IssuedBatch batch) {
         return rows.stream()
                 .filter(row -> row.ref().equals(batch.ref()))
                 .map(row -> row.run().span())
@@ -228,11 +230,11 @@ public class RecalledGoodsService {
         List<Recalled> all = new ArrayList<>();
         for (Flagged flag : flagged) {
             String ref = flag.hull().batch().ref();
-            for (Run run :
+            for (ItemStateRun run :
                     readModelQueries.runs(ref, flag.span().first(), flag.span().last())) {
                 ItemState state = run.state();
                 if (state.custodian().equals(party) || state.addressee().equals(party)) {
-                    Run.Span both = run.span().and(flag.span()).orElseThrow();
+                    ItemStateRun.Span both = run.span().and(flag.span()).orElseThrow();
                     boolean here = state.status().equals(ItemState.RELEASED)
                             && state.addressee().isEmpty();
                     all.add(new Recalled(

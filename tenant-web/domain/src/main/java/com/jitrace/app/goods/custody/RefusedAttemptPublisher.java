@@ -1,15 +1,15 @@
 package com.jitrace.app.goods.custody;
 
-import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
-import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -26,8 +26,8 @@ public class RefusedAttemptPublisher {
     /** Ranges of items, and units; a longer list says nothing more. */
     private static final int NAMED_GOODS_MAX = 200;
 
-    private static final Set<BlockReason> ELSEWHERE =
-            Set.of(BlockReason.NOT_HELD, BlockReason.NOT_SENT, BlockReason.SOLD);
+    private static final Set<MovementBlockReason> ELSEWHERE =
+            Set.of(MovementBlockReason.NOT_HELD, MovementBlockReason.NOT_SENT, MovementBlockReason.SOLD);
 
     private final Databases databases;
     private final EventPublisher eventPublisher;
@@ -41,10 +41,10 @@ public class RefusedAttemptPublisher {
     }
 
     /** Notes the goods of those refusals that say they are somewhere else. */
-    public void note(OrganisationId self, Act act, String place, Collection<Refusal> refusals) {
-        List<NamedGoods> goods = refusals.stream()
+    public void note(OrganisationId self, Act act, String place, Collection<MovementRefusal> refusals) {
+        List<ItemRangeOrUnit> goods = refusals.stream()
                 .flatMap(refusal -> refusal.code().equals("capture.unknown-unit")
-                        ? Stream.of(NamedGoods.unit(refusal.subject()))
+                        ? Stream.of(ItemRangeOrUnit.unit(refusal.subject()))
                         : refusal
                                 .blocked()
                                 .filter(blocked -> ELSEWHERE.contains(blocked.why()))
@@ -55,15 +55,15 @@ public class RefusedAttemptPublisher {
                 self,
                 act,
                 place,
-                Pieces.of(goods.stream()
-                        .filter(NamedGoods::isItems)
-                        .map(some -> new Pieces.Stretch(some.ref(), new Run.Span(some.first(), some.last())))
+                ItemSet.of(goods.stream()
+                        .filter(ItemRangeOrUnit::isItems)
+                        .map(some -> new ItemSet.Stretch(some.ref(), new ItemStateRun.Span(some.first(), some.last())))
                         .toList()),
-                goods.stream().map(NamedGoods::unit).toList());
+                goods.stream().map(ItemRangeOrUnit::unit).toList());
     }
 
     /** @param unknown texts that named nothing; only the numbers of units among them are noted */
-    public void note(OrganisationId self, Act act, String place, Pieces items, List<String> unknown) {
+    public void note(OrganisationId self, Act act, String place, ItemSet items, List<String> unknown) {
         AttemptRefused attempt = new AttemptRefused(
                 act.written(),
                 place,

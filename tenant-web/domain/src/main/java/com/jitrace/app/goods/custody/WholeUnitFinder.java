@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.custody;
 
 import com.jitrace.app.goods.expected.ExpectedGoods;
-import com.jitrace.app.goods.expected.ItemLists;
+import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.expected.ItemMap;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
@@ -31,19 +31,19 @@ public final class WholeUnitFinder {
     /** By unit: how many of the items directly in it are named, and the shares that name any in it or deeper. */
     private final Map<String, Integer> named = new TreeMap<>();
 
-    private final Map<String, List<BrandShare>> naming = new HashMap<>();
+    private final Map<String, List<SelectionBrandShare>> naming = new HashMap<>();
     private final Map<String, Boolean> filled = new HashMap<>();
-    private final Map<String, BrandShare> whole = new HashMap<>();
+    private final Map<String, SelectionBrandShare> whole = new HashMap<>();
     private final Set<String> widened = new HashSet<>();
 
     /**
      * @param goods read with the neighbours of these items
      * @param shares all that move together; no item is in two of them
      */
-    public WholeUnitFinder(ExpectedGoods goods, Act act, List<BrandShare> shares) {
+    public WholeUnitFinder(ExpectedGoods goods, Act act, List<SelectionBrandShare> shares) {
         this.goods = goods;
         this.act = act;
-        for (BrandShare share : goods.isReliable() ? shares : List.<BrandShare>of()) {
+        for (SelectionBrandShare share : goods.isReliable() ? shares : List.<SelectionBrandShare>of()) {
             for (ItemMap.Part<ItemState> part : goods.states(share.items())) {
                 named.merge(part.value().unit(), part.count(), Integer::sum);
                 goods.outwards(part.value().unit())
@@ -65,13 +65,13 @@ public final class WholeUnitFinder {
     }
 
     /** Some of the shares as entries name them: the items that move by themselves, and each unit once. */
-    public List<BrandShare> divide(List<BrandShare> shares) {
+    public List<SelectionBrandShare> divide(List<SelectionBrandShare> shares) {
         if (named.isEmpty() && shares.size() == 1) {
             return shares;
         }
-        List<BrandShare> all = new ArrayList<>();
-        Map<String, BrandShare> units = new LinkedHashMap<>();
-        for (BrandShare share : shares) {
+        List<SelectionBrandShare> all = new ArrayList<>();
+        Map<String, SelectionBrandShare> units = new LinkedHashMap<>();
+        for (SelectionBrandShare share : shares) {
             share.unit().ifPresent(unit -> units.put(unit, share));
             List<BatchItems> rest = new ArrayList<>();
             for (ItemMap.Part<ItemState> part : goods.states(share.items())) {
@@ -80,15 +80,15 @@ public final class WholeUnitFinder {
                                 unit -> units.put(unit, whole.computeIfAbsent(unit, this::share)),
                                 () -> rest.add(part.items()));
             }
-            all.addAll(share.with(ItemLists.joined(rest.stream())));
+            all.addAll(share.with(ItemListJoiner.joined(rest.stream())));
         }
         all.addAll(units.values());
         return all;
     }
 
-    private BrandShare share(String unit) {
-        return BrandShare.together(Goods.unit(unit), Objects.requireNonNull(naming.get(unit)))
-                .of(Goods.unit(unit), ItemLists.count(goods.contents(unit)));
+    private SelectionBrandShare share(String unit) {
+        return SelectionBrandShare.together(Goods.unit(unit), Objects.requireNonNull(naming.get(unit)))
+                .of(Goods.unit(unit), ItemListJoiner.count(goods.contents(unit)));
     }
 
     /** The outermost unit that moves with the items of this one. Only a brand's shipment takes a case off its pallet unasked. */
@@ -107,7 +107,7 @@ public final class WholeUnitFinder {
     private boolean isFilled(String unit) {
         Boolean known = filled.get(unit);
         if (known == null) {
-            known = ItemLists.count(goods.itemsIn(unit)) == named.getOrDefault(unit, 0)
+            known = ItemListJoiner.count(goods.itemsIn(unit)) == named.getOrDefault(unit, 0)
                     && goods.unitsIn(unit).allMatch(this::isFilled);
             filled.put(unit, known);
         }

@@ -1,11 +1,11 @@
 package com.jitrace.app.goods.delivery;
 
-import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
-import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -22,17 +22,18 @@ class DamagedPieceFinder {
     }
 
     /** The damaged pieces among these, as obstacles for a sale; call it in a transaction of the seller. */
-    List<BlockedGoods> among(List<BrandShare> shares) {
-        Pieces wanted = shares.stream()
+    List<BlockedGoods> among(List<SelectionBrandShare> shares) {
+        ItemSet wanted = shares.stream()
                 .flatMap(share -> share.items().stream())
-                .map(items -> Pieces.of(items.ranges().ranges().stream()
-                        .map(range -> new Pieces.Stretch(items.batch(), new Run.Span(range.first(), range.last())))
+                .map(items -> ItemSet.of(items.ranges().ranges().stream()
+                        .map(range ->
+                                new ItemSet.Stretch(items.batch(), new ItemStateRun.Span(range.first(), range.last())))
                         .toList()))
-                .reduce(Pieces.NONE, Pieces::or);
+                .reduce(ItemSet.NONE, ItemSet::or);
         return deliveryReportRepository.reported(DeliveryReport.Kind.DAMAGED, wanted).stretches().stream()
                 .map(some -> BlockedGoods.of(
-                        BlockReason.DAMAGED,
-                        NamedGoods.items(
+                        MovementBlockReason.DAMAGED,
+                        ItemRangeOrUnit.items(
                                 some.ref(), some.span().first(), some.span().last()),
                         ""))
                 .toList();

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.delivery;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -11,25 +11,25 @@ import java.util.TreeSet;
  * @param units ids
  * @param inUnits everything that is in these units according to the record
  */
-record DeliveryArrival(Pieces loose, Set<String> units, Pieces inUnits) {
+record DeliveryArrival(ItemSet loose, Set<String> units, ItemSet inUnits) {
     /**
      * Pieces on their way to this organisation.
      *
      * @param unit the outermost unit that contains them, or ""
      */
-    record Coming(Pieces.Stretch pieces, String unit) {}
+    record Coming(ItemSet.Stretch pieces, String unit) {}
 
-    static DeliveryArrival of(List<Coming> coming, Pieces came) {
+    static DeliveryArrival of(List<Coming> coming, ItemSet came) {
         Set<String> units = new TreeSet<>();
         coming.stream()
                 .filter(one -> !one.unit().isEmpty())
-                .filter(one -> !Pieces.of(List.of(one.pieces())).and(came).isEmpty())
+                .filter(one -> !ItemSet.of(List.of(one.pieces())).and(came).isEmpty())
                 .forEach(one -> units.add(one.unit()));
         return new DeliveryArrival(pieces(coming, Set.of("")).and(came), Set.copyOf(units), pieces(coming, units));
     }
 
-    private static Pieces pieces(List<Coming> coming, Set<String> units) {
-        return Pieces.of(coming.stream()
+    private static ItemSet pieces(List<Coming> coming, Set<String> units) {
+        return ItemSet.of(coming.stream()
                 .filter(one -> units.contains(one.unit()))
                 .map(Coming::pieces)
                 .toList());

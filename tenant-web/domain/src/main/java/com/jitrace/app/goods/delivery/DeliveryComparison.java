@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.delivery;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -23,27 +23,27 @@ public final class DeliveryComparison {
     public record Difference(Kind kind, String subject, int items) {}
 
     /** A scanned or typed text and the pieces that it names; no pieces when this organisation does not know it. */
-    record Scan(String typed, Pieces pieces) {
+    record Scan(String typed, ItemSet pieces) {
         /** Whether it names exactly one piece, not a case, a pallet or a range of a batch. */
         boolean isSingle() {
             return pieces.count() == 1;
         }
 
-        Scan without(Pieces some) {
+        Scan without(ItemSet some) {
             return new Scan(typed, pieces.without(some));
         }
     }
 
     private static final int SUBJECT_CHARACTERS_MAX = 40;
 
-    private final Pieces there;
-    private final Pieces damaged;
-    private final Pieces missing;
-    private final Pieces surplus;
+    private final ItemSet there;
+    private final ItemSet damaged;
+    private final ItemSet missing;
+    private final ItemSet surplus;
     private final List<Difference> differences;
 
     private DeliveryComparison(
-            Pieces there, Pieces damaged, Pieces missing, Pieces surplus, List<Difference> differences) {
+            ItemSet there, ItemSet damaged, ItemSet missing, ItemSet surplus, List<Difference> differences) {
         this.there = there;
         this.damaged = damaged;
         this.missing = missing;
@@ -51,20 +51,20 @@ public final class DeliveryComparison {
         this.differences = differences;
     }
 
-    static DeliveryComparison of(Pieces expected, List<Scan> sound, List<Scan> broken) {
-        Pieces damaged = all(broken);
+    static DeliveryComparison of(ItemSet expected, List<Scan> sound, List<Scan> broken) {
+        ItemSet damaged = all(broken);
         List<Difference> differences = new ArrayList<>();
-        Pieces seen = damaged;
-        Pieces surplus = Pieces.NONE;
+        ItemSet seen = damaged;
+        ItemSet surplus = ItemSet.NONE;
         for (Scan scan : sound) {
-            Pieces tooMuch = scan.pieces().without(expected).without(seen);
+            ItemSet tooMuch = scan.pieces().without(expected).without(seen);
             if (!tooMuch.isEmpty()) {
                 surplus = surplus.or(tooMuch);
                 differences.add(new Difference(Kind.SURPLUS, shortened(scan.typed()), tooMuch.count()));
             }
             seen = seen.or(scan.pieces());
         }
-        Pieces missing = expected.without(seen);
+        ItemSet missing = expected.without(seen);
         differences.addAll(stretches(Kind.MISSING, missing));
         differences.addAll(stretches(Kind.DAMAGED, damaged));
         sound.forEach(scan -> unknown(scan, differences));
@@ -74,8 +74,8 @@ public final class DeliveryComparison {
                 all(sound).and(expected).without(damaged), damaged, missing, surplus, List.copyOf(differences));
     }
 
-    private static Pieces all(List<Scan> scans) {
-        return scans.stream().map(Scan::pieces).reduce(Pieces.NONE, Pieces::or);
+    private static ItemSet all(List<Scan> scans) {
+        return scans.stream().map(Scan::pieces).reduce(ItemSet.NONE, ItemSet::or);
     }
 
     private static void unknown(Scan scan, List<Difference> differences) {
@@ -84,7 +84,7 @@ public final class DeliveryComparison {
         }
     }
 
-    private static List<Difference> stretches(Kind kind, Pieces pieces) {
+    private static List<Difference> stretches(Kind kind, ItemSet pieces) {
         return pieces.stretches().stream()
                 .map(one -> new Difference(
                         kind,
@@ -107,20 +107,20 @@ public final class DeliveryComparison {
         return differences;
     }
 
-    Pieces there() {
+    ItemSet there() {
         return there;
     }
 
-    Pieces damaged() {
+    ItemSet damaged() {
         return damaged;
     }
 
-    Pieces missing() {
+    ItemSet missing() {
         return missing;
     }
 
     /** Unexpected pieces of brands for which this organisation works. */
-    Pieces surplus() {
+    ItemSet surplus() {
         return surplus;
     }
 }

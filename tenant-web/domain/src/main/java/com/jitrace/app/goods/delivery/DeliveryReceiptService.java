@@ -1,13 +1,13 @@
 package com.jitrace.app.goods.delivery;
 
 import com.jitrace.app.goods.despatch.Despatch;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -27,7 +27,7 @@ public class DeliveryReceiptService {
     /** Most rows in one list. */
     public static final int DISCREPANCIES_MAX = 200;
 
-    public static final Refusal UNKNOWN_DESPATCH = new Refusal("", "despatch.unknown");
+    public static final MovementRefusal UNKNOWN_DESPATCH = new MovementRefusal("", "despatch.unknown");
 
     /**
      * A user's count of a delivery. Each text is a code or link, a unit by its label, or items of a batch counted from 0 ({@code 7F3KQ 4-9}).
@@ -61,7 +61,7 @@ public class DeliveryReceiptService {
     }
 
     /** Nothing was recorded. */
-    public record NotReceived(List<Refusal> refusals) implements Receipt {
+    public record NotReceived(List<MovementRefusal> refusals) implements Receipt {
         public NotReceived {
             refusals = List.copyOf(refusals);
         }
@@ -116,21 +116,21 @@ public class DeliveryReceiptService {
             List<DeliveryComparison.Scan> sound,
             List<DeliveryComparison.Scan> broken,
             Optional<Despatch> despatch) {
-        Pieces scanned = all(sound).or(all(broken));
+        ItemSet scanned = all(sound).or(all(broken));
         Set<String> refs = despatch.isPresent() ? Set.of() : scanned.refs();
-        Pieces expected = Pieces.of(coming.stream()
+        ItemSet expected = ItemSet.of(coming.stream()
                 .map(DeliveryArrival.Coming::pieces)
                 .filter(one -> refs.isEmpty() || refs.contains(one.ref()))
                 .toList());
         return DeliveryComparison.of(
-                despatch.map(one -> expected.and(Pieces.of(one.shipped()).or(scanned)))
+                despatch.map(one -> expected.and(ItemSet.of(one.shipped()).or(scanned)))
                         .orElse(expected),
                 sound,
                 broken);
     }
 
-    private static Pieces all(List<DeliveryComparison.Scan> scans) {
-        return scans.stream().map(DeliveryComparison.Scan::pieces).reduce(Pieces.NONE, Pieces::or);
+    private static ItemSet all(List<DeliveryComparison.Scan> scans) {
+        return scans.stream().map(DeliveryComparison.Scan::pieces).reduce(ItemSet.NONE, ItemSet::or);
     }
 
     /** Receives the expected pieces that came, reports damaged and missing ones to the sender, and stores the differences. */
@@ -143,20 +143,20 @@ public class DeliveryReceiptService {
     }
 
     private Receipt receive(Count count, Optional<PlaceInput> where, Optional<Despatch> despatch) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         OrganisationId self = who.organisation();
         List<DeliveryComparison.Scan> broken = deliveryScanResolver.read(self, count.damaged());
         List<DeliveryComparison.Scan> absent = deliveryScanResolver.read(self, count.missing());
-        List<Refusal> unread = Stream.concat(broken.stream(), absent.stream())
+        List<MovementRefusal> unread = Stream.concat(broken.stream(), absent.stream())
                 .filter(scan -> scan.pieces().isEmpty())
-                .map(scan -> new Refusal(scan.typed(), "delivery.unknown"))
+                .map(scan -> new MovementRefusal(scan.typed(), "delivery.unknown"))
                 .toList();
         if (!unread.isEmpty()) {
             return new NotReceived(unread);
         }
         List<DeliveryArrival.Coming> coming = incomingPieceFinder.of(self);
         List<DeliveryComparison.Scan> scanned = deliveryScanResolver.read(self, count.there());
-        Pieces missing = missing(scanned, broken, absent);
+        ItemSet missing = missing(scanned, broken, absent);
         List<DeliveryComparison.Scan> sound = scanned.stream()
                 .filter(scan -> scan.pieces().isEmpty()
                         || !scan.pieces().without(missing).isEmpty())
@@ -165,18 +165,18 @@ public class DeliveryReceiptService {
         boolean counted = !sound.isEmpty() || !broken.isEmpty();
         DeliveryComparison comparison = compare(counted ? coming : List.of(), sound, broken, despatch);
         incomingPieceFinder.noteUnexpected(self, comparison, where);
-        Pieces came = comparison.there().or(comparison.damaged());
+        ItemSet came = comparison.there().or(comparison.damaged());
         DeliveryArrival arrival = DeliveryArrival.of(coming, came);
         // a unit is received as a whole, so what did not come in it cannot stay on its way
-        Pieces lacking = missing.or(arrival.inUnits().without(came));
+        ItemSet lacking = missing.or(arrival.inUnits().without(came));
         DeliveryReportWriter.Said said =
                 new DeliveryReportWriter.Said(comparison.damaged(), lacking, arrival.inUnits());
-        Pieces surplus = count.observe() ? comparison.surplus() : Pieces.NONE;
+        ItemSet surplus = count.observe() ? comparison.surplus() : ItemSet.NONE;
         if (came.or(said.missing()).or(surplus).isEmpty() && despatch.isEmpty()) {
-            return new NotReceived(List.of(new Refusal("", "capture.nothing-expected")));
+            return new NotReceived(List.of(new MovementRefusal("", "capture.nothing-expected")));
         }
         ReceiptEntryBuilder.Counted goods = receiptEntryBuilder.goods(self, arrival, surplus, said.damaged());
-        List<Refusal> refusals = receiptEntryBuilder.refusals(self, goods, where);
+        List<MovementRefusal> refusals = receiptEntryBuilder.refusals(self, goods, where);
         if (!refusals.isEmpty()) {
             return new NotReceived(refusals);
         }
@@ -197,17 +197,17 @@ public class DeliveryReceiptService {
     }
 
     /** A missing piece may belong to a case whose label was scanned, but a piece that was scanned itself, or is damaged, is not missing. */
-    private static Pieces missing(
+    private static ItemSet missing(
             List<DeliveryComparison.Scan> scanned,
             List<DeliveryComparison.Scan> broken,
             List<DeliveryComparison.Scan> absent) {
-        Pieces singles =
+        ItemSet singles =
                 all(scanned.stream().filter(DeliveryComparison.Scan::isSingle).toList());
         return all(absent).without(singles).without(all(broken));
     }
 
     private Receipt write(
-            SignedIn who,
+            SignedInUser who,
             Optional<PlaceInput> where,
             ReceiptEntryBuilder.Counted goods,
             DeliveryComparison comparison,
@@ -229,7 +229,7 @@ public class DeliveryReceiptService {
         return new Received(rows, waiting.items(), reported);
     }
 
-    private void keep(SignedIn who, DeliveryComparison comparison, boolean observed) {
+    private void keep(SignedInUser who, DeliveryComparison comparison, boolean observed) {
         for (DeliveryComparison.Difference difference : comparison.differences()) {
             boolean onChain = observed && difference.kind() == DeliveryComparison.Kind.SURPLUS;
             discrepancyRepository.insert(new Discrepancy(

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.delivery;
 
-import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * A receiver's report that pieces came damaged or did not come. Sender and receiver each have a copy in their own database; where the pieces are now
- * follows from their read models ({@link DeliveryState}).
+ * follows from their read models ({@link ReportedPieceState}).
  */
 @Entity
 @Table(name = "delivery_report")
@@ -24,7 +24,7 @@ class DeliveryReport {
      *
      * @param held for missing pieces: whether the receiver has them according to the record, because it received the unit that should contain them
      */
-    record Subject(Kind kind, String sender, String receiver, Pieces.Stretch pieces, boolean held) {
+    record Subject(Kind kind, String sender, String receiver, ItemSet.Stretch pieces, boolean held) {
         /** Both as one, if the next says the same of the pieces that follow. */
         Optional<Subject> and(Subject next) {
             boolean goesOn = kind == next.kind
@@ -38,9 +38,9 @@ class DeliveryReport {
                             kind,
                             sender,
                             receiver,
-                            new Pieces.Stretch(
+                            new ItemSet.Stretch(
                                     pieces.ref(),
-                                    new Run.Span(
+                                    new ItemStateRun.Span(
                                             pieces.span().first(),
                                             next.pieces.span().last())),
                             held))
@@ -115,7 +115,7 @@ class DeliveryReport {
                 Kind.valueOf(kind),
                 sender,
                 receiver,
-                new Pieces.Stretch(ref, new Run.Span(firstIndex, lastIndex)),
+                new ItemSet.Stretch(ref, new ItemStateRun.Span(firstIndex, lastIndex)),
                 held);
     }
 
@@ -128,7 +128,7 @@ class DeliveryReport {
         return askedBack;
     }
 
-    /** Name of the {@link DeliveryState} in which the case ended, or "" while it is open. */
+    /** Name of the {@link ReportedPieceState} in which the case ended, or "" while it is open. */
     String ended() {
         return ended;
     }
@@ -151,7 +151,7 @@ class DeliveryReport {
         changed(now);
     }
 
-    void end(DeliveryState state, long now) {
+    void end(ReportedPieceState state, long now) {
         ended = state.name();
         changed(now);
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.delivery;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.event.StoredEvent;
@@ -69,7 +69,7 @@ class DeliveryReportCopyListener implements DomainEventListener {
             return true;
         }
         DeliveryReport.Subject subject = report.subject();
-        Pieces.Stretch pieces = subject.pieces();
+        ItemSet.Stretch pieces = subject.pieces();
         boolean sent = !report.isByUs()
                 && !readModelQueries
                         .handled(pieces.ref(), pieces.span(), Set.of(subject.sender()))

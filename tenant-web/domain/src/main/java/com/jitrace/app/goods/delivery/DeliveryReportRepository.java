@@ -1,10 +1,10 @@
 package com.jitrace.app.goods.delivery;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.MovementStepQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ class DeliveryReportRepository {
     static final int ROWS_MAX = 200;
 
     /** The last shipment of some pieces. */
-    record Shipment(ItemEvent entry, Pieces.Stretch pieces) {}
+    record Shipment(ItemEvent entry, ItemSet.Stretch pieces) {}
 
     private final Session session;
     private final MovementStepQueries movementStepQueries;
@@ -57,7 +57,7 @@ class DeliveryReportRepository {
     }
 
     /** The pieces that this organisation reported like this as their receiver, in reports that are still open. */
-    Pieces reported(DeliveryReport.Kind kind, Pieces among) {
+    ItemSet reported(DeliveryReport.Kind kind, ItemSet among) {
         // Hibernate translates a query with a list parameter again each time, and each sale asks this
         Sql any = Sql.of(
                 "SELECT EXISTS (SELECT 1 FROM delivery_report WHERE ended = '' AND kind = ? AND ref IN (?))",
@@ -67,8 +67,8 @@ class DeliveryReportRepository {
             session.flush();
         }
         return any.number(session) == 0
-                ? Pieces.NONE
-                : Pieces.of(session
+                ? ItemSet.NONE
+                : ItemSet.of(session
                                 .createQuery(
                                         "from DeliveryReport d where d.ended = '' and d.byUs = false and d.kind = :kind"
                                                 + " and d.ref in (:refs)",
@@ -83,14 +83,14 @@ class DeliveryReportRepository {
     }
 
     /** The last matching shipment of each of these pieces; pieces without one are left out. */
-    List<Shipment> shipments(Pieces.Stretch pieces, Predicate<ItemEvent> wanted) {
+    List<Shipment> shipments(ItemSet.Stretch pieces, Predicate<ItemEvent> wanted) {
         List<Shipment> found = new ArrayList<>();
-        List<Run.Span> left = List.of(pieces.span());
+        List<ItemStateRun.Span> left = List.of(pieces.span());
         for (ItemEvent entry : movementStepQueries.shipmentsOf(pieces.ref(), pieces.span())) {
-            Run.Span sent = new Run.Span(entry.first(), entry.last());
+            ItemStateRun.Span sent = new ItemStateRun.Span(entry.first(), entry.last());
             if (wanted.test(entry)) {
                 left.forEach(span -> span.and(sent)
-                        .ifPresent(both -> found.add(new Shipment(entry, new Pieces.Stretch(pieces.ref(), both)))));
+                        .ifPresent(both -> found.add(new Shipment(entry, new ItemSet.Stretch(pieces.ref(), both)))));
                 left = left.stream()
                         .flatMap(span -> span.without(sent).stream())
                         .toList();

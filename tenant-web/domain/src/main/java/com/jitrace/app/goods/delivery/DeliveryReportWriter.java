@@ -1,14 +1,14 @@
 package com.jitrace.app.goods.delivery;
 
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -25,10 +25,10 @@ class DeliveryReportWriter {
      *
      * @param comingIn pieces that the receiver now holds according to the record, because they were in a received unit
      */
-    record Said(Pieces damaged, Pieces missing, Pieces comingIn) {}
+    record Said(ItemSet damaged, ItemSet missing, ItemSet comingIn) {}
 
     /** The subjects of the reports; pieces that were not shipped to this organisation become refusals. */
-    record Subjects(List<DeliveryReport.Subject> all, List<Refusal> refusals) {}
+    record Subjects(List<DeliveryReport.Subject> all, List<MovementRefusal> refusals) {}
 
     private final OrganisationDirectory organisationDirectory;
     private final ReadModelQueries readModelQueries;
@@ -57,23 +57,23 @@ class DeliveryReportWriter {
 
     Subjects subjects(Set<String> own, Said said) {
         List<DeliveryReport.Subject> all = new ArrayList<>();
-        List<Refusal> refusals = new ArrayList<>();
+        List<MovementRefusal> refusals = new ArrayList<>();
 
-        Pieces damaged =
+        ItemSet damaged =
                 said.damaged().without(deliveryReportRepository.reported(DeliveryReport.Kind.DAMAGED, said.damaged()));
-        Pieces missing =
+        ItemSet missing =
                 said.missing().without(deliveryReportRepository.reported(DeliveryReport.Kind.MISSING, said.missing()));
-        Pieces here = said.comingIn().or(inHand(own, missing));
+        ItemSet here = said.comingIn().or(inHand(own, missing));
         add(own, new Group(DeliveryReport.Kind.DAMAGED, damaged, false), all, refusals);
         add(own, new Group(DeliveryReport.Kind.MISSING, missing.without(here), false), all, refusals);
         add(own, new Group(DeliveryReport.Kind.MISSING, missing.and(here), true), all, refusals);
         return new Subjects(all, refusals);
     }
 
-    private record Group(DeliveryReport.Kind kind, Pieces pieces, boolean held) {}
+    private record Group(DeliveryReport.Kind kind, ItemSet pieces, boolean held) {}
 
-    private void add(Set<String> own, Group group, List<DeliveryReport.Subject> all, List<Refusal> refusals) {
-        for (Pieces.Stretch stretch : group.pieces().stretches()) {
+    private void add(Set<String> own, Group group, List<DeliveryReport.Subject> all, List<MovementRefusal> refusals) {
+        for (ItemSet.Stretch stretch : group.pieces().stretches()) {
             List<DeliveryReportRepository.Shipment> shipments = isOurs(own, stretch)
                     ? deliveryReportRepository.shipments(
                             stretch, entry -> own.contains(entry.toParty()) && !own.contains(entry.sender()))
@@ -82,7 +82,7 @@ class DeliveryReportWriter {
                     .mapToInt(shipment -> shipment.pieces().count())
                     .sum();
             if (sent < stretch.count()) {
-                refusals.add(new Refusal(stretch.ref(), "delivery.not-sent"));
+                refusals.add(new MovementRefusal(stretch.ref(), "delivery.not-sent"));
             }
             shipments.stream()
                     .sorted(Comparator.comparingInt(
@@ -106,11 +106,12 @@ class DeliveryReportWriter {
     }
 
     /** Whether this organisation holds every piece or is its addressee. */
-    private boolean isOurs(Set<String> own, Pieces.Stretch stretch) {
-        Run.Span span = stretch.span();
-        return Run.within(readModelQueries.runs(stretch.ref(), span.first(), span.last()), span.first(), span.last())
+    private boolean isOurs(Set<String> own, ItemSet.Stretch stretch) {
+        ItemStateRun.Span span = stretch.span();
+        return ItemStateRun.within(
+                        readModelQueries.runs(stretch.ref(), span.first(), span.last()), span.first(), span.last())
                 .stream()
-                .map(Run::state)
+                .map(ItemStateRun::state)
                 .allMatch(state -> own.contains(state.addressee()) || isInHand(own, state));
     }
 
@@ -120,13 +121,13 @@ class DeliveryReportWriter {
                 && state.status().equals(ItemState.RELEASED);
     }
 
-    private Pieces inHand(Set<String> own, Pieces pieces) {
-        return Pieces.of(pieces.stretches().stream()
+    private ItemSet inHand(Set<String> own, ItemSet pieces) {
+        return ItemSet.of(pieces.stretches().stream()
                         .flatMap(one -> readModelQueries
                                 .runs(one.ref(), one.span().first(), one.span().last())
                                 .stream()
                                 .filter(run -> isInHand(own, run.state()))
-                                .map(run -> new Pieces.Stretch(one.ref(), run.span())))
+                                .map(run -> new ItemSet.Stretch(one.ref(), run.span())))
                         .toList())
                 .and(pieces);
     }

@@ -3,13 +3,13 @@ package com.jitrace.app.goods.delivery;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.VisibleCodeReader;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -57,8 +57,8 @@ class DeliveryScanResolver {
                 .map(text -> {
                     Code code = codes.get(text);
                     IssuedItem item = code == null ? null : located.get(code);
-                    Pieces pieces =
-                            item != null ? Pieces.of(item.ref(), item.index(), item.index()) : named(self, text, own);
+                    ItemSet pieces =
+                            item != null ? ItemSet.of(item.ref(), item.index(), item.index()) : named(self, text, own);
                     return new DeliveryComparison.Scan(text, pieces);
                 })
                 .toList();
@@ -68,30 +68,31 @@ class DeliveryScanResolver {
         return STRETCH.matcher(text.trim().toUpperCase(java.util.Locale.ROOT)).matches();
     }
 
-    private Pieces named(OrganisationId self, String text, Set<String> own) {
+    private ItemSet named(OrganisationId self, String text, Set<String> own) {
         Matcher stretch = STRETCH.matcher(text.trim().toUpperCase(java.util.Locale.ROOT));
         return stretch.matches() ? stretch(self, stretch) : databases.inTransaction(self, () -> unit(text, own));
     }
 
-    private Pieces stretch(OrganisationId self, Matcher named) {
+    private ItemSet stretch(OrganisationId self, Matcher named) {
         int first = Integer.parseInt(named.group(2));
         int last = named.group(3) == null ? first : Integer.parseInt(named.group(3));
         Optional<IssuedBatch> batch = visibleCodeReader.findBatch(self, named.group(1));
         return batch.isEmpty() || last < first || last >= batch.get().batchCount()
-                ? Pieces.NONE
-                : Pieces.of(named.group(1), first, last);
+                ? ItemSet.NONE
+                : ItemSet.of(named.group(1), first, last);
     }
 
-    private Pieces unit(String text, Set<String> own) {
+    private ItemSet unit(String text, Set<String> own) {
         return unitLabelRepository
                 .unit(text)
                 .flatMap(id -> unitRepository.find(id))
                 .filter(unit -> unitLabelRepository.concerns(unit, own))
-                .map(unit -> Pieces.of(unitRepository.contents(unit.id()).stream()
-                        .map(row -> new Pieces.Stretch(
+                .map(unit -> ItemSet.of(unitRepository.contents(unit.id()).stream()
+                        .map(row -> new ItemSet.Stretch(
                                 row.ref(),
-                                new Run.Span(row.run().first(), row.run().last())))
+                                new ItemStateRun.Span(
+                                        row.run().first(), row.run().last())))
                         .toList()))
-                .orElse(Pieces.NONE);
+                .orElse(ItemSet.NONE);
     }
 }

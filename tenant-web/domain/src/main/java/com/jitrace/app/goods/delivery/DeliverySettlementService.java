@@ -1,13 +1,13 @@
 package com.jitrace.app.goods.delivery;
 
 import com.jitrace.app.goods.movement.MovementRules;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -32,18 +32,18 @@ public class DeliverySettlementService {
      * Decided.
      *
      * @param outboxIds rows in the organisation's outbox; none when the other side was asked, or the record does not change
-     * @param done the decision carried out; {@link DeliveryDecision#ASK_BACK} also when it was too late to correct a shipment
+     * @param done the decision carried out; {@link DeliveryDiscrepancyDecision#ASK_BACK} also when it was too late to correct a shipment
      */
-    public record Settled(List<Long> outboxIds, DeliveryDecision done, int items) implements Settlement {
+    public record Settled(List<Long> outboxIds, DeliveryDiscrepancyDecision done, int items) implements Settlement {
         public Settled {
             outboxIds = List.copyOf(outboxIds);
         }
     }
 
     /** Nothing was decided. */
-    public record NotSettled(Refusal refusal) implements Settlement {
+    public record NotSettled(MovementRefusal refusal) implements Settlement {
         public NotSettled(String code) {
-            this(new Refusal("", code));
+            this(new MovementRefusal("", code));
         }
 
         public String code() {
@@ -76,17 +76,17 @@ public class DeliverySettlementService {
 
     /** Reports about deliveries that this organisation sent or received: first the open ones, then the most recently closed. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
-    public List<ReportedPieces> all() {
+    public List<DamagedOrMissingPieces> all() {
         return lines(unitOfWork.user(), true);
     }
 
     /** The open reports. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
-    public List<ReportedPieces> newest() {
+    public List<DamagedOrMissingPieces> newest() {
         return lines(unitOfWork.user(), false);
     }
 
-    private List<ReportedPieces> lines(SignedIn who, boolean withEnded) {
+    private List<DamagedOrMissingPieces> lines(SignedInUser who, boolean withEnded) {
         OrganisationId self = who.organisation();
         unitOfWork.inDatabaseOf(self, () -> {
             reportedPieceTracker
@@ -109,43 +109,45 @@ public class DeliverySettlementService {
      * @param where the place; by default the region where this organisation last received goods
      */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
-    public Settlement settle(String id, DeliveryDecision decision, Optional<PlaceInput> where) {
-        SignedIn who = unitOfWork.user();
+    public Settlement settle(String id, DeliveryDiscrepancyDecision decision, Optional<PlaceInput> where) {
+        SignedInUser who = unitOfWork.user();
         OrganisationId self = who.organisation();
         Optional<DeliveryReport> found = unitOfWork.inDatabaseOf(self, () -> deliveryReportRepository.find(id));
         if (found.isEmpty()) {
             return new NotSettled(UNKNOWN);
         }
-        Pieces pieces = unitOfWork.inDatabaseOf(self, () -> reportedPieceTracker.open(who, found.get(), decision));
+        ItemSet pieces = unitOfWork.inDatabaseOf(self, () -> reportedPieceTracker.open(who, found.get(), decision));
         if (pieces.isEmpty()) {
             return new NotSettled("delivery.not-now");
         }
         List<SettlementPlanner.Move> planned = settlementPlanner.plan(self, found.get(), pieces, decision);
-        Optional<Refusal> refusal = settlementPlanner.movements(self, planned, where).stream()
+        Optional<MovementRefusal> refusal = settlementPlanner.movements(self, planned, where).stream()
                 .flatMap(movement -> rules.firstRefusals(self, movement).stream())
                 .findFirst();
         return unitOfWork.inDatabaseOf(
                 self, () -> settle(who, new Choice(id, decision, pieces, where), planned, refusal));
     }
 
-    private record Choice(String id, DeliveryDecision decision, Pieces pieces, Optional<PlaceInput> where) {}
+    private record Choice(
+            String id, DeliveryDiscrepancyDecision decision, ItemSet pieces, Optional<PlaceInput> where) {}
 
     /** @param refusal of a rule; it does not count when the other side is asked instead, because nothing moves then */
     private Settlement settle(
-            SignedIn who, Choice choice, List<SettlementPlanner.Move> planned, Optional<Refusal> refusal) {
+            SignedInUser who, Choice choice, List<SettlementPlanner.Move> planned, Optional<MovementRefusal> refusal) {
         DeliveryReport report = deliveryReportRepository.find(choice.id()).orElseThrow();
         int items = choice.pieces().count();
-        if (choice.decision() == DeliveryDecision.KEEP) {
+        if (choice.decision() == DeliveryDiscrepancyDecision.KEEP) {
             boolean missing = report.subject().kind() == DeliveryReport.Kind.MISSING;
-            report.end(missing ? DeliveryState.TURNED_UP : DeliveryState.GOOD_AFTER_ALL, unitOfWork.now());
+            report.end(missing ? ReportedPieceState.TURNED_UP : ReportedPieceState.GOOD_AFTER_ALL, unitOfWork.now());
             eventPublisher.publish(report.change());
             return new Settled(List.of(), choice.decision(), items);
         }
         boolean allowed = settlementPlanner.areAllowed(planned, choice.where(), unitOfWork.now());
-        if (choice.decision() == DeliveryDecision.ASK_BACK || !allowed && SettlementPlanner.areCorrections(planned)) {
+        if (choice.decision() == DeliveryDiscrepancyDecision.ASK_BACK
+                || !allowed && SettlementPlanner.areCorrections(planned)) {
             report.askBack(unitOfWork.now());
             eventPublisher.publish(report.change());
-            return new Settled(List.of(), DeliveryDecision.ASK_BACK, items);
+            return new Settled(List.of(), DeliveryDiscrepancyDecision.ASK_BACK, items);
         } else if (!allowed) {
             return new NotSettled("capture.not-authorised");
         } else if (refusal.isPresent()) {

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.custody.RefusedAttemptPublisher;
 import com.jitrace.app.goods.despatch.Despatch;
 import com.jitrace.app.goods.despatch.DespatchCountService;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -49,12 +49,12 @@ class IncomingPieceFinder {
     }
 
     /** A typed range counts only within the despatch: anyone can type one, and would learn the lots of goods that it never had. */
-    void count(Despatch despatch, List<DeliveryComparison.Scan> scans, Pieces missing) {
-        Pieces shipped = Pieces.of(despatch.shipped());
-        Pieces came = Pieces.NONE;
+    void count(Despatch despatch, List<DeliveryComparison.Scan> scans, ItemSet missing) {
+        ItemSet shipped = ItemSet.of(despatch.shipped());
+        ItemSet came = ItemSet.NONE;
         int unidentified = 0;
         for (DeliveryComparison.Scan scan : scans) {
-            Pieces shown =
+            ItemSet shown =
                     DeliveryScanResolver.isRange(scan.typed()) ? scan.pieces().and(shipped) : scan.pieces();
             unidentified += scan.pieces().isEmpty() ? 1 : scan.pieces().count() - shown.count();
             came = came.or(shown);
@@ -84,7 +84,7 @@ class IncomingPieceFinder {
     private DeliveryArrival.Coming coming(ItemRun row) {
         List<PackedUnit> around = unitRepository.around(row.run().state().unit());
         return new DeliveryArrival.Coming(
-                new Pieces.Stretch(row.ref(), row.run().span()),
+                new ItemSet.Stretch(row.ref(), row.run().span()),
                 around.isEmpty() ? "" : around.get(around.size() - 1).id());
     }
 }

@@ -30,7 +30,7 @@ public class MissingGoodsQueries {
                         .list()
                         .stream()
                         .anyMatch(report ->
-                                DeliveryState.of(report.subject(), state).isOpen());
+                                ReportedPieceState.of(report.subject(), state).isOpen());
     }
 
     /** The condition that an open report names some item of the batch. */

@@ -3,8 +3,8 @@ package com.jitrace.app.goods.delivery;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.VisibleCodeReader;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -45,22 +45,22 @@ class PieceGrouper {
     }
 
     /** One share for each brand; pieces of brands for which this organisation does not work are left out. */
-    List<BrandShare> of(OrganisationId self, Pieces pieces) {
-        Map<String, Pieces> byBrand = new TreeMap<>();
+    List<SelectionBrandShare> of(OrganisationId self, ItemSet pieces) {
+        Map<String, ItemSet> byBrand = new TreeMap<>();
         Map<String, Set<String>> products = new TreeMap<>();
         for (String ref : pieces.refs()) {
             Optional<IssuedBatch> batch = visibleCodeReader.findBatch(self, ref);
             batch.ifPresent(found -> {
                 String brand = found.brand().value();
-                Pieces some = pieces.and(Pieces.of(ref, 0, found.batchCount() - 1));
-                byBrand.merge(brand, some, Pieces::or);
+                ItemSet some = pieces.and(ItemSet.of(ref, 0, found.batchCount() - 1));
+                byBrand.merge(brand, some, ItemSet::or);
                 products.computeIfAbsent(brand, b -> new HashSet<>()).add(found.productId());
             });
         }
-        List<BrandShare> shares = new ArrayList<>();
+        List<SelectionBrandShare> shares = new ArrayList<>();
         byBrand.forEach((brand, some) -> {
             OrganisationId id = new OrganisationId(brand);
-            shares.add(new BrandShare(
+            shares.add(new SelectionBrandShare(
                     organisationDirectory
                             .findParty(self, id, PartyScope.NOT_DECLINED)
                             .orElseThrow(),
@@ -73,7 +73,7 @@ class PieceGrouper {
     }
 
     /** Whether a valid authorisation covers this act; a brand needs none for its own goods. */
-    boolean mayRecord(BrandShare share, Act act, Optional<PlaceInput> where) {
+    boolean mayRecord(SelectionBrandShare share, Act act, Optional<PlaceInput> where) {
         if (share.own()) {
             return true;
         }

@@ -2,15 +2,15 @@ package com.jitrace.app.goods.delivery;
 
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRules;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.EventRecorder;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Observe;
@@ -28,7 +28,8 @@ class ReceiptEntryBuilder {
     private static final String DAMAGED = "damaged";
 
     /** The goods for the entries, by brand. */
-    record Counted(List<BrandShare> arriving, List<BrandShare> surplus, List<BrandShare> damaged) {}
+    record Counted(
+            List<SelectionBrandShare> arriving, List<SelectionBrandShare> surplus, List<SelectionBrandShare> damaged) {}
 
     private final SelectionResolver resolver;
     private final PieceGrouper pieceGrouper;
@@ -44,27 +45,27 @@ class ReceiptEntryBuilder {
         this.eventRecorder = eventRecorder;
     }
 
-    Counted goods(OrganisationId self, DeliveryArrival arrival, Pieces surplus, Pieces damaged) {
+    Counted goods(OrganisationId self, DeliveryArrival arrival, ItemSet surplus, ItemSet damaged) {
         return new Counted(arriving(self, arrival), pieceGrouper.of(self, surplus), pieceGrouper.of(self, damaged));
     }
 
-    private List<BrandShare> arriving(OrganisationId self, DeliveryArrival arrival) {
-        List<BrandShare> arriving = new ArrayList<>(pieceGrouper.of(self, arrival.loose()));
+    private List<SelectionBrandShare> arriving(OrganisationId self, DeliveryArrival arrival) {
+        List<SelectionBrandShare> arriving = new ArrayList<>(pieceGrouper.of(self, arrival.loose()));
         arrival.units()
                 .forEach(unit -> arriving.addAll(
-                        resolver.resolve(self, new Selection.OfUnit(unit)).shares()));
+                        resolver.resolve(self, new GoodsSelection.OfUnit(unit)).shares()));
         return arriving;
     }
 
     /** The rules are asked about the receipt only: an observation moves nothing. */
-    List<Refusal> refusals(OrganisationId self, Counted goods, Optional<PlaceInput> where) {
+    List<MovementRefusal> refusals(OrganisationId self, Counted goods, Optional<PlaceInput> where) {
         return goods.arriving().isEmpty()
                 ? List.of()
                 : rules.firstRefusals(
                         self, Movement.of(Movement.Procedure.COUNTED_RECEIPT, Act.RECEIVE, where, goods.arriving()));
     }
 
-    RecordingResult receive(SignedIn who, Optional<PlaceInput> where, Counted goods) {
+    RecordingResult receive(SignedInUser who, Optional<PlaceInput> where, Counted goods) {
         return eventRecorder.write(
                 who,
                 eventRecorder.now(Act.RECEIVE, where),
@@ -73,19 +74,20 @@ class ReceiptEntryBuilder {
     }
 
     /** Returns the rows of the outbox. */
-    List<Long> observeSurplus(SignedIn who, Optional<PlaceInput> where, Counted goods) {
+    List<Long> observeSurplus(SignedInUser who, Optional<PlaceInput> where, Counted goods) {
         return observe(who, where, goods.surplus(), SURPLUS);
     }
 
     /** Marks the pieces as far as the authorisation allows it, and returns the rows of the outbox. */
-    List<Long> observeDamage(SignedIn who, Optional<PlaceInput> where, Counted goods) {
-        List<BrandShare> marked = goods.damaged().stream()
+    List<Long> observeDamage(SignedInUser who, Optional<PlaceInput> where, Counted goods) {
+        List<SelectionBrandShare> marked = goods.damaged().stream()
                 .filter(share -> pieceGrouper.mayRecord(share, Act.OBSERVE, where))
                 .toList();
         return observe(who, where, marked, DAMAGED);
     }
 
-    private List<Long> observe(SignedIn who, Optional<PlaceInput> where, List<BrandShare> goods, String kind) {
+    private List<Long> observe(
+            SignedInUser who, Optional<PlaceInput> where, List<SelectionBrandShare> goods, String kind) {
         RecordingResult observed = eventRecorder.write(
                 who,
                 eventRecorder.now(Act.OBSERVE, where),

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.delivery;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.BlockedGoods;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
@@ -40,7 +40,7 @@ class ReportedDamageRule implements MovementRule {
     }
 
     @Override
-    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+    public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
         return BlockedGoods.refusals(databases.readOnly(
                 self,
                 () -> cache.get(ANY_DAMAGE, List.of(), deliveryReportRepository::hasOpenReport)

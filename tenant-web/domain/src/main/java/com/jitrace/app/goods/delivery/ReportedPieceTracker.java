@@ -1,14 +1,14 @@
 package com.jitrace.app.goods.delivery;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.sync.outbox.OutboxMessage;
 import com.jitrace.app.sync.outbox.OutboxRepository;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -48,15 +48,15 @@ class ReportedPieceTracker {
     List<DeliveryReport> endWhatEnded(long now) {
         List<DeliveryReport> ended = new ArrayList<>();
         for (DeliveryReport report : deliveryReportRepository.open()) {
-            List<DeliveryState> states = runs(report).stream()
-                    .map(run -> DeliveryState.of(report.subject(), run.state()))
+            List<ReportedPieceState> states = runs(report).stream()
+                    .map(run -> ReportedPieceState.of(report.subject(), run.state()))
                     .toList();
-            if (states.stream().noneMatch(DeliveryState::isOpen)) {
+            if (states.stream().noneMatch(ReportedPieceState::isOpen)) {
                 report.end(
                         states.stream()
-                                .filter(state -> state != DeliveryState.WRITTEN_OFF)
+                                .filter(state -> state != ReportedPieceState.WRITTEN_OFF)
                                 .findFirst()
-                                .orElse(DeliveryState.WRITTEN_OFF),
+                                .orElse(ReportedPieceState.WRITTEN_OFF),
                         now);
                 ended.add(report);
             }
@@ -64,30 +64,30 @@ class ReportedPieceTracker {
         return ended;
     }
 
-    private List<Run> runs(DeliveryReport report) {
-        Pieces.Stretch pieces = report.subject().pieces();
+    private List<ItemStateRun> runs(DeliveryReport report) {
+        ItemSet.Stretch pieces = report.subject().pieces();
         int first = pieces.span().first();
         int last = pieces.span().last();
-        return Run.within(readModelQueries.runs(pieces.ref(), first, last), first, last);
+        return ItemStateRun.within(readModelQueries.runs(pieces.ref(), first, last), first, last);
     }
 
     /** Neighbouring pieces in the same state and unit. */
-    private record Spot(Run.Span span, DeliveryState state, String unit) {}
+    private record Spot(ItemStateRun.Span span, ReportedPieceState state, String unit) {}
 
     private List<Spot> spots(DeliveryReport report) {
         List<Spot> spots = new ArrayList<>();
-        for (Run run : runs(report)) {
-            DeliveryState now = DeliveryState.of(report.subject(), run.state());
-            DeliveryState state = report.ended().isEmpty() || now == DeliveryState.WRITTEN_OFF
+        for (ItemStateRun run : runs(report)) {
+            ReportedPieceState now = ReportedPieceState.of(report.subject(), run.state());
+            ReportedPieceState state = report.ended().isEmpty() || now == ReportedPieceState.WRITTEN_OFF
                     ? now
-                    : DeliveryState.valueOf(report.ended());
+                    : ReportedPieceState.valueOf(report.ended());
             Spot next = new Spot(run.span(), state, run.state().unit());
             int last = spots.size() - 1;
             if (last >= 0
                     && spots.get(last).state() == state
                     && spots.get(last).unit().equals(next.unit())) {
                 int first = spots.get(last).span().first();
-                spots.set(last, new Spot(new Run.Span(first, run.last()), state, next.unit()));
+                spots.set(last, new Spot(new ItemStateRun.Span(first, run.last()), state, next.unit()));
             } else {
                 spots.add(next);
             }
@@ -96,10 +96,10 @@ class ReportedPieceTracker {
     }
 
     /** The pieces of a report, grouped by their present state. */
-    List<ReportedPieces> lines(SignedIn who, DeliveryReport report) {
+    List<DamagedOrMissingPieces> lines(SignedInUser who, DeliveryReport report) {
         boolean recording = isOnItsWay(report.outboxId());
         return spots(report).stream()
-                .map(spot -> new ReportedPieces(
+                .map(spot -> new DamagedOrMissingPieces(
                         report.id(),
                         report.subject().kind().name(),
                         report.isByUs(),
@@ -133,19 +133,21 @@ class ReportedPieceTracker {
                 && (row.state() == OutboxMessage.State.WAITING || row.state() == OutboxMessage.State.SUBMITTED);
     }
 
-    private Set<DeliveryDecision> decisions(SignedIn who, DeliveryReport report, DeliveryState state) {
+    private Set<DeliveryDiscrepancyDecision> decisions(
+            SignedInUser who, DeliveryReport report, ReportedPieceState state) {
         if (!who.has(Role.BRAND_ADMIN) && !who.has(Role.BRAND_USER) && !who.has(Role.DISTRIBUTOR)) {
             return Set.of();
         }
-        Set<DeliveryDecision> all = DeliveryDecision.of(report.subject(), state, report.isByUs(), report.isAskedBack());
+        Set<DeliveryDiscrepancyDecision> all =
+                DeliveryDiscrepancyDecision.of(report.subject(), state, report.isByUs(), report.isAskedBack());
         boolean own = readModelQueries.batch(report.subject().pieces().ref()).isPresent();
-        if (own && !report.isByUs() && state == DeliveryState.ON_THE_WAY && hasEnded(report.partner())) {
+        if (own && !report.isByUs() && state == ReportedPieceState.ON_THE_WAY && hasEnded(report.partner())) {
             // goods that a former partner did not give back: it can record nothing any more
-            all.add(DeliveryDecision.WRITE_OFF);
+            all.add(DeliveryDiscrepancyDecision.WRITE_OFF);
         }
         // writing off is final: in the brand only an administrator may do it, a partner needs the brand's authorisation
         if (!(own ? who.has(Role.BRAND_ADMIN) : mayWriteOff(report))) {
-            all.remove(DeliveryDecision.WRITE_OFF);
+            all.remove(DeliveryDiscrepancyDecision.WRITE_OFF);
         }
         return all;
     }
@@ -158,7 +160,7 @@ class ReportedPieceTracker {
     private boolean mayWriteOff(DeliveryReport report) {
         String self =
                 report.isByUs() ? report.subject().sender() : report.subject().receiver();
-        String act = DeliveryDecision.writeOffAct(report.subject()).written();
+        String act = DeliveryDiscrepancyDecision.writeOffAct(report.subject()).written();
         return readModelQueries.authorisations().stream()
                 .anyMatch(auth -> auth.toParty().equals(self)
                         && !auth.revoked()
@@ -166,10 +168,10 @@ class ReportedPieceTracker {
     }
 
     /** The pieces of a report for which this decision is possible now. */
-    Pieces open(SignedIn who, DeliveryReport report, DeliveryDecision decision) {
-        return Pieces.of(lines(who, report).stream()
+    ItemSet open(SignedInUser who, DeliveryReport report, DeliveryDiscrepancyDecision decision) {
+        return ItemSet.of(lines(who, report).stream()
                 .filter(line -> line.decisions().contains(decision))
-                .map(line -> new Pieces.Stretch(line.ref(), new Run.Span(line.first(), line.last())))
+                .map(line -> new ItemSet.Stretch(line.ref(), new ItemStateRun.Span(line.first(), line.last())))
                 .toList());
     }
 }

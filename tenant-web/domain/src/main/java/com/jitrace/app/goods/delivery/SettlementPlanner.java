@@ -4,19 +4,19 @@ import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.EventRecorder;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.MovementStepQueries;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Cancel;
@@ -50,7 +50,7 @@ class SettlementPlanner {
      * @param acts those of its statements
      * @param until the last moment at which the chain accepts it, milliseconds since 1970, UTC
      */
-    record Move(BrandShare share, List<Act> acts, long until, EventRecorder.StatementFactory kind) {
+    record Move(SelectionBrandShare share, List<Act> acts, long until, EventRecorder.StatementFactory kind) {
         /** The act that the authorisation must allow. */
         Act act() {
             return acts.getFirst();
@@ -58,7 +58,7 @@ class SettlementPlanner {
     }
 
     /** Goods for one entry: loose pieces, or a unit. */
-    private record Parcel(Pieces pieces, String unit, Optional<ItemEvent> shipped, DeliveryState state) {}
+    private record Parcel(ItemSet pieces, String unit, Optional<ItemEvent> shipped, ReportedPieceState state) {}
 
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
@@ -90,29 +90,30 @@ class SettlementPlanner {
     }
 
     /** The entries for a decision; none when the decision only informs the other side. */
-    List<Move> plan(OrganisationId self, DeliveryReport report, Pieces pieces, DeliveryDecision decision) {
-        if (decision == DeliveryDecision.ASK_BACK || decision == DeliveryDecision.KEEP) {
+    List<Move> plan(OrganisationId self, DeliveryReport report, ItemSet pieces, DeliveryDiscrepancyDecision decision) {
+        if (decision == DeliveryDiscrepancyDecision.ASK_BACK || decision == DeliveryDiscrepancyDecision.KEEP) {
             return List.of();
         }
         List<Parcel> parcels = databases.inTransaction(self, () -> parcels(report, pieces, decision));
         List<Move> moves = new ArrayList<>();
         for (Parcel parcel : parcels) {
-            List<BrandShare> named = parcel.unit().isEmpty()
+            List<SelectionBrandShare> named = parcel.unit().isEmpty()
                     ? pieceGrouper.of(self, parcel.pieces())
-                    : resolver.resolve(self, new Selection.OfUnit(parcel.unit()))
+                    : resolver.resolve(self, new GoodsSelection.OfUnit(parcel.unit()))
                             .shares();
             named.forEach(share -> moves.add(move(share, parcel, report, decision)));
         }
         return moves;
     }
 
-    private static Move move(BrandShare share, Parcel parcel, DeliveryReport report, DeliveryDecision decision) {
+    private static Move move(
+            SelectionBrandShare share, Parcel parcel, DeliveryReport report, DeliveryDiscrepancyDecision decision) {
         String sender = report.subject().sender();
-        if (decision == DeliveryDecision.WRITE_OFF) {
+        if (decision == DeliveryDiscrepancyDecision.WRITE_OFF) {
             boolean missing = report.subject().kind() == DeliveryReport.Kind.MISSING;
             return always(
                     share,
-                    DeliveryDecision.writeOffAct(report.subject()),
+                    DeliveryDiscrepancyDecision.writeOffAct(report.subject()),
                     (goods, details) -> List.of(missing ? new Cancel(goods, details) : new Destroy(goods, details)));
         } else if (parcel.shipped().isPresent()) {
             ItemEvent entry = parcel.shipped().get();
@@ -121,10 +122,10 @@ class SettlementPlanner {
                     List.of(Act.CORRECT),
                     entry.blockTime() + Limits.CORRECTION_AGE_MILLIS_MAX - ON_THE_WAY_MILLIS,
                     (one, details) -> List.of(new Correct(one.goods(), EntryName.parse(entry.entry()), details)));
-        } else if (decision == DeliveryDecision.TAKE_BACK) {
+        } else if (decision == DeliveryDiscrepancyDecision.TAKE_BACK) {
             return always(share, Act.RECEIVE, (goods, details) -> List.of(new Receive(goods, details)));
         }
-        return parcel.state() == DeliveryState.ON_THE_WAY
+        return parcel.state() == ReportedPieceState.ON_THE_WAY
                 // the pieces never left the sender, so the record is completed with a receipt and a return shipment
                 ? new Move(
                         share,
@@ -139,19 +140,19 @@ class SettlementPlanner {
         List<Statement> of(Goods goods, Details details);
     }
 
-    private static Move always(BrandShare share, Act act, Statements statements) {
+    private static Move always(SelectionBrandShare share, Act act, Statements statements) {
         return new Move(share, List.of(act), Long.MAX_VALUE, (one, details) -> statements.of(one.goods(), details));
     }
 
-    private List<Parcel> parcels(DeliveryReport report, Pieces pieces, DeliveryDecision decision) {
+    private List<Parcel> parcels(DeliveryReport report, ItemSet pieces, DeliveryDiscrepancyDecision decision) {
         Map<String, Parcel> parcels = new TreeMap<>();
-        for (Pieces.Stretch stretch : pieces.stretches()) {
-            for (Run run : readModelQueries.runs(
+        for (ItemSet.Stretch stretch : pieces.stretches()) {
+            for (ItemStateRun run : readModelQueries.runs(
                     stretch.ref(), stretch.span().first(), stretch.span().last())) {
-                DeliveryState state = DeliveryState.of(report.subject(), run.state());
-                Pieces here = Pieces.of(List.of(new Pieces.Stretch(stretch.ref(), run.span())))
+                ReportedPieceState state = ReportedPieceState.of(report.subject(), run.state());
+                ItemSet here = ItemSet.of(List.of(new ItemSet.Stretch(stretch.ref(), run.span())))
                         .and(pieces);
-                if (decision == DeliveryDecision.TAKE_BACK && state == DeliveryState.ON_THE_WAY) {
+                if (decision == DeliveryDiscrepancyDecision.TAKE_BACK && state == ReportedPieceState.ON_THE_WAY) {
                     here.stretches()
                             .forEach(one -> deliveryReportRepository
                                     .shipments(
@@ -162,12 +163,13 @@ class SettlementPlanner {
                                             parcels,
                                             sent.entry().entry(),
                                             new Parcel(
-                                                    Pieces.of(List.of(sent.pieces())),
+                                                    ItemSet.of(List.of(sent.pieces())),
                                                     sent.entry().viaUnit(),
                                                     Optional.of(sent.entry()),
                                                     state))));
                 } else {
-                    boolean asUnit = decision != DeliveryDecision.WRITE_OFF && state != DeliveryState.AT_RECEIVER;
+                    boolean asUnit = decision != DeliveryDiscrepancyDecision.WRITE_OFF
+                            && state != ReportedPieceState.AT_RECEIVER;
                     String unit = asUnit ? outermost(run.state()) : "";
                     join(parcels, state + unit, new Parcel(here, unit, Optional.empty(), state));
                 }
@@ -214,7 +216,7 @@ class SettlementPlanner {
                         && pieceGrouper.mayRecord(move.share(), move.act(), lastPlace(move.share(), where)));
     }
 
-    RecordingResult write(SignedIn who, List<Move> moves, Optional<PlaceInput> where) {
+    RecordingResult write(SignedInUser who, List<Move> moves, Optional<PlaceInput> where) {
         List<Long> rows = new ArrayList<>();
         int items = 0;
         for (Move move : moves) {
@@ -233,7 +235,7 @@ class SettlementPlanner {
     }
 
     /** A partner's entry needs a place; the default is the region where the partner last received goods. */
-    private Optional<PlaceInput> lastPlace(BrandShare share, Optional<PlaceInput> where) {
+    private Optional<PlaceInput> lastPlace(SelectionBrandShare share, Optional<PlaceInput> where) {
         return where.isPresent() || share.own()
                 ? where
                 : movementStepQueries

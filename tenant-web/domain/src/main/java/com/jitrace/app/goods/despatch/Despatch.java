@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.despatch;
 
 import com.jitrace.app.goods.movement.command.DespatchAdvice.AdviceLine;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import java.util.List;
 
 /**
@@ -20,7 +20,7 @@ public record Despatch(
         String number,
         List<String> orders,
         List<AdviceLine> lines,
-        List<Pieces.Stretch> shipped,
+        List<ItemSet.Stretch> shipped,
         long countedAt,
         List<DespatchDifference> differences,
         int revision,
@@ -56,6 +56,6 @@ public record Despatch(
     }
 
     public long items() {
-        return shipped.stream().mapToLong(Pieces.Stretch::count).sum();
+        return shipped.stream().mapToLong(ItemSet.Stretch::count).sum();
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.despatch;
 
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.PartnerLookup;
@@ -20,7 +20,7 @@ public class DespatchAnnouncementService {
 
     public record Announced(String id) implements Outcome {}
 
-    public record NotAnnounced(List<Refusal> refusals) implements Outcome {}
+    public record NotAnnounced(List<MovementRefusal> refusals) implements Outcome {}
 
     private final UnitOfWork unitOfWork;
     private final OrganisationDirectory organisationDirectory;
@@ -40,8 +40,9 @@ public class DespatchAnnouncementService {
     }
 
     public Outcome announce(String toParty, DespatchAdvice advice) {
-        List<Refusal> refusals =
-                advice.hasNumber() ? DespatchRecorder.refusals(advice) : List.of(new Refusal("", "despatch.no-number"));
+        List<MovementRefusal> refusals = advice.hasNumber()
+                ? DespatchRecorder.refusals(advice)
+                : List.of(new MovementRefusal("", "despatch.no-number"));
         if (!refusals.isEmpty()) {
             return new NotAnnounced(refusals);
         }
@@ -53,6 +54,6 @@ public class DespatchAnnouncementService {
                 .map(from -> new DespatchRecorder.Addressed(from, despatchRecorder.addressee(toParty), advice))
                 .<Outcome>map(addressed ->
                         new Announced(unitOfWork.inTransaction(() -> despatchRecorder.announce(addressed))))
-                .orElseGet(() -> new NotAnnounced(List.of(new Refusal("", "partners.not-for-shipping"))));
+                .orElseGet(() -> new NotAnnounced(List.of(new MovementRefusal("", "partners.not-for-shipping"))));
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.despatch;
 
 import com.jitrace.app.goods.despatch.LotComparison.LotAmount;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.event.StoredEvent;
@@ -34,12 +34,12 @@ class DespatchComparisonListener implements DomainEventListener {
 
     /** @param recorded counted pieces that have come by any shipment */
     private record ReceiverSide(
-            DespatchRepository.Count count, List<ItemEvent> later, Pieces recorded, Pieces settled) {}
+            DespatchRepository.Count count, List<ItemEvent> later, ItemSet recorded, ItemSet settled) {}
 
     private record Comparison(
             Despatch despatch,
             Map<String, String> entries,
-            Pieces shipped,
+            ItemSet shipped,
             long countedAt,
             List<DespatchDifference> differences) {}
 
@@ -136,14 +136,14 @@ class DespatchComparisonListener implements DomainEventListener {
                     despatchStepQueries.after(sent.shipments()),
                     despatchStepQueries.recordedFor(parties, count.pieces(), despatch.createdAt()),
                     despatchStepQueries.settled(
-                            ShippedGoods.piecesOf(sent.shipments()).refs(), despatch.createdAt()));
+                            DespatchGoodsState.piecesOf(sent.shipments()).refs(), despatch.createdAt()));
         });
     }
 
     private Comparison compare(Despatch despatch, SenderSide sent, Party receiver) {
         ReceiverSide received = receiverSide(receiver.organisation(), despatch, sent);
         DespatchRepository.Count count = received.count();
-        ShippedGoods goods = ShippedGoods.of(
+        DespatchGoodsState goods = DespatchGoodsState.of(
                 sent.entries().keySet(),
                 Stream.of(sent.shipments(), sent.later(), received.later())
                         .flatMap(List::stream)
@@ -157,7 +157,7 @@ class DespatchComparisonListener implements DomainEventListener {
             differences.addAll(LotComparison.ofAdvice(lines(despatch, shipped), shipped));
         }
         if (count.at() > 0) {
-            Pieces missing = goods.shipped()
+            ItemSet missing = goods.shipped()
                     .without(count.pieces())
                     .without(goods.accounted())
                     .without(received.settled());

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.despatch;
 
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.EventPublisher;
@@ -51,7 +51,7 @@ public class DespatchCountService {
      * @param missing taken out of earlier counts too
      * @param unidentified the number of items that are not known by their codes; a repeated count does not double it
      */
-    public void add(String despatch, Pieces came, Pieces missing, int unidentified) {
+    public void add(String despatch, ItemSet came, ItemSet missing, int unidentified) {
         DespatchRepository.Count before = despatchRepository.count(despatch);
         store(
                 despatch,
@@ -73,7 +73,7 @@ public class DespatchCountService {
                 store(
                         despatch.id(),
                         new DespatchRepository.Count(
-                                count.pieces().and(Pieces.of(despatch.shipped())), 0, count.height(), count.at()));
+                                count.pieces().and(ItemSet.of(despatch.shipped())), 0, count.height(), count.at()));
             });
             return found.isPresent();
         });

@@ -4,8 +4,8 @@ import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.movement.command.DespatchAdvice.AdviceLine;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -64,17 +64,17 @@ public class DespatchRecorder {
     }
 
     /** What is wrong with the form of an advice. */
-    public static List<Refusal> refusals(DespatchAdvice advice) {
+    public static List<MovementRefusal> refusals(DespatchAdvice advice) {
         if (Math.max(advice.order().length(), advice.despatch().length()) > DespatchAdvice.NUMBER_CHARACTERS_MAX) {
-            return List.of(new Refusal("", "despatch.number-length"));
+            return List.of(new MovementRefusal("", "despatch.number-length"));
         } else if (!advice.hasNumber() && !advice.lines().isEmpty()) {
-            return List.of(new Refusal("", "despatch.no-number"));
+            return List.of(new MovementRefusal("", "despatch.no-number"));
         } else if (advice.lines().size() > DespatchAdvice.LINES_MAX) {
-            return List.of(new Refusal("", "despatch.too-many-lines"));
+            return List.of(new MovementRefusal("", "despatch.too-many-lines"));
         }
         return IntStream.range(0, advice.lines().size())
                 .filter(index -> !isReadable(advice.lines().get(index)))
-                .mapToObj(index -> new Refusal("", "despatch.line-form").withArguments(index + 1))
+                .mapToObj(index -> new MovementRefusal("", "despatch.line-form").withArguments(index + 1))
                 .toList();
     }
 

@@ -2,13 +2,13 @@ package com.jitrace.app.goods.despatch;
 
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.movement.command.DespatchAdvice.AdviceLine;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.projection.EntryCertified;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.MovementStepQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -36,8 +36,8 @@ public class DespatchRepository {
     private static final Jsonb JSON = JsonbBuilder.create();
 
     /** @param height the receiver's last block at its first count */
-    record Count(Pieces pieces, int unidentified, long height, long at) {
-        static final Count NONE = new Count(Pieces.NONE, 0, 0, 0);
+    record Count(ItemSet pieces, int unidentified, long height, long at) {
+        static final Count NONE = new Count(ItemSet.NONE, 0, 0, 0);
     }
 
     private final Session session;
@@ -109,7 +109,7 @@ public class DespatchRepository {
                 .execute(session);
     }
 
-    void setShipped(String id, Pieces shipped, long countedAt) {
+    void setShipped(String id, ItemSet shipped, long countedAt) {
         Sql.of(
                         "UPDATE despatch SET shipped = ?, counted_at = GREATEST(counted_at, ?) WHERE id = ?",
                         written(shipped),
@@ -135,7 +135,7 @@ public class DespatchRepository {
                 .list(
                         session,
                         row -> new Count(
-                                Pieces.of(stretches(row.getString("counted"))),
+                                ItemSet.of(stretches(row.getString("counted"))),
                                 row.getInt("unidentified"),
                                 row.getLong("counted_height"),
                                 row.getLong("counted_at")))
@@ -207,18 +207,18 @@ public class DespatchRepository {
                 row.getLong("changed_at"));
     }
 
-    private static String written(Pieces pieces) {
+    private static String written(ItemSet pieces) {
         return pieces.stretches().stream()
                 .map(one ->
                         one.ref() + "/" + one.span().first() + "-" + one.span().last())
                 .collect(Collectors.joining("\n"));
     }
 
-    private static List<Pieces.Stretch> stretches(String written) {
+    private static List<ItemSet.Stretch> stretches(String written) {
         return written.lines()
                 .map(line -> line.split("[/-]", 3))
-                .map(parts -> new Pieces.Stretch(
-                        parts[0], new Run.Span(Integer.parseInt(parts[1]), Integer.parseInt(parts[2]))))
+                .map(parts -> new ItemSet.Stretch(
+                        parts[0], new ItemStateRun.Span(Integer.parseInt(parts[1]), Integer.parseInt(parts[2]))))
                 .toList();
     }
 

@@ -5,11 +5,11 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.despatch.LotComparison.LotAmount;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ class LotAmountCounter {
         this.productRepository = productRepository;
     }
 
-    Set<OrganisationId> brands(Pieces pieces) {
+    Set<OrganisationId> brands(ItemSet pieces) {
         return pieces.refs().stream()
                 .flatMap(ref -> codeLookup.findBatch(ref).stream())
                 .map(IssuedBatch::brand)
@@ -49,10 +49,10 @@ class LotAmountCounter {
     }
 
     /** Pieces of other brands stay unidentified, so that a sender does not learn what else its receiver deals in. */
-    List<LotAmount> of(Pieces pieces, Set<OrganisationId> brands) {
+    List<LotAmount> of(ItemSet pieces, Set<OrganisationId> brands) {
         List<LotAmount> amounts = new ArrayList<>();
-        for (Pieces.Stretch bounds : DespatchStepQueries.bounds(pieces)) {
-            Pieces ofBatch = pieces.and(Pieces.of(List.of(bounds)));
+        for (ItemSet.Stretch bounds : DespatchStepQueries.bounds(pieces)) {
+            ItemSet ofBatch = pieces.and(ItemSet.of(List.of(bounds)));
             amounts.addAll(codeLookup
                     .findBatch(bounds.ref())
                     .filter(batch -> brands.contains(batch.brand()))
@@ -66,14 +66,14 @@ class LotAmountCounter {
         return new LotAmount("", "", "", items);
     }
 
-    private List<LotAmount> of(IssuedBatch batch, Run.Span span, Pieces pieces) {
+    private List<LotAmount> of(IssuedBatch batch, ItemStateRun.Span span, ItemSet pieces) {
         String product = productRepository.find(batch.productId()).orElseThrow().name();
-        Map<String, List<Pieces.Stretch>> byLot = Run.within(
+        Map<String, List<ItemSet.Stretch>> byLot = ItemStateRun.within(
                         readModelQueries.runs(batch.ref(), span.first(), span.last()), span.first(), span.last())
                 .stream()
                 .collect(Collectors.groupingBy(
                         run -> run.state().lot(),
-                        Collectors.mapping(run -> new Pieces.Stretch(batch.ref(), run.span()), Collectors.toList())));
+                        Collectors.mapping(run -> new ItemSet.Stretch(batch.ref(), run.span()), Collectors.toList())));
         return byLot.entrySet().stream()
                 .map(lot -> new LotAmount(
                         batch.gtin().value(),
@@ -82,7 +82,7 @@ class LotAmountCounter {
                                 .label(lot.getKey())
                                 .map(LotRepository::tidy)
                                 .orElse(""),
-                        Pieces.of(lot.getValue()).and(pieces).count()))
+                        ItemSet.of(lot.getValue()).and(pieces).count()))
                 .toList();
     }
 }

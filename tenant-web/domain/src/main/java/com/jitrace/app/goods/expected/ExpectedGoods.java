@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.expected;
 
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.chain.entry.AssignLot;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Building;
@@ -64,8 +64,8 @@ public final class ExpectedGoods {
     }
 
     /** Adds the certified states of items; call it before {@link #expect}. */
-    public void know(String ref, List<Run> runs) {
-        for (Run run : runs) {
+    public void know(String ref, List<ItemStateRun> runs) {
+        for (ItemStateRun run : runs) {
             states.put(ref, run.first(), run.last(), run.state());
             if (!run.state().unit().isEmpty()) {
                 itemsOnceIn(run.state().unit()).add(new BatchItems(ref, Ranges.of(run.first(), run.last())));
@@ -97,7 +97,7 @@ public final class ExpectedGoods {
 
     /** The items directly in a unit whose contents were read. */
     public List<BatchItems> itemsIn(String unit) {
-        return ItemLists.joined(states.of(packedItems.getOrDefault(unit, Set.of())).stream()
+        return ItemListJoiner.joined(states.of(packedItems.getOrDefault(unit, Set.of())).stream()
                 .filter(part -> part.value().unit().equals(unit))
                 .map(ItemMap.Part::items));
     }
@@ -114,7 +114,7 @@ public final class ExpectedGoods {
         for (int next = 0; next < all.size(); next++) {
             unitsIn(all.get(next)).forEach(all::add);
         }
-        return ItemLists.joined(all.stream().flatMap(one -> itemsIn(one).stream()));
+        return ItemListJoiner.joined(all.stream().flatMap(one -> itemsIn(one).stream()));
     }
 
     /** The unit that directly contains it, or "". */

@@ -1,11 +1,11 @@
 package com.jitrace.app.goods.expected;
 
 import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.ItemRunBuffer;
+import com.jitrace.app.sync.readmodel.ItemRunTable;
+import com.jitrace.app.sync.readmodel.ItemRunTableRepository;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
-import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.RunTable;
-import com.jitrace.app.sync.readmodel.RunTableRepository;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Goods;
@@ -44,13 +44,13 @@ public class ExpectedGoodsReader {
     public record Wanted(List<BatchItems> items, Collection<String> units, boolean neighbours) {}
 
     private final Outbox outbox;
-    private final RunTableRepository runTableRepository;
+    private final ItemRunTableRepository itemRunTableRepository;
     private final UnitRepository unitRepository;
 
     @Inject
-    ExpectedGoodsReader(Outbox outbox, RunTableRepository runTableRepository, UnitRepository unitRepository) {
+    ExpectedGoodsReader(Outbox outbox, ItemRunTableRepository itemRunTableRepository, UnitRepository unitRepository) {
         this.outbox = outbox;
-        this.runTableRepository = runTableRepository;
+        this.itemRunTableRepository = itemRunTableRepository;
         this.unitRepository = unitRepository;
     }
 
@@ -109,11 +109,11 @@ public class ExpectedGoodsReader {
     /** Returns the units that the items are in. */
     private Set<String> readItems(List<BatchItems> items, ExpectedGoods goods) {
         Set<String> units = new HashSet<>();
-        RunBuffer certified = runTableRepository.buffer(RunTable.READ_MODEL);
+        ItemRunBuffer certified = itemRunTableRepository.buffer(ItemRunTable.READ_MODEL);
         certified.preload(items);
         for (BatchItems some : items) {
-            for (Run.Span span : Run.Span.of(some)) {
-                List<Run> runs = certified.within(some.batch(), span);
+            for (ItemStateRun.Span span : ItemStateRun.Span.of(some)) {
+                List<ItemStateRun> runs = certified.within(some.batch(), span);
                 goods.know(some.batch(), runs);
                 runs.forEach(run -> units.add(run.state().unit()));
             }

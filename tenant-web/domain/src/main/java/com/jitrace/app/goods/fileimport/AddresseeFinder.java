@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.fileimport;
 
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.PartnerLookup;
@@ -46,7 +46,7 @@ class AddresseeFinder {
     }
 
     /** For one file. A partner has another party for each brand, so the goods decide which one a name means. */
-    ImportCheck.PartnerTable of(OrganisationId self) {
+    MovementImportCheck.PartnerTable of(OrganisationId self) {
         Map<OrganisationId, Map<String, Set<String>>> byBrand = new HashMap<>();
         return (goods, name) -> brand(self, goods)
                 .map(brand -> byBrand.computeIfAbsent(brand, one -> parties(self, one)))
@@ -78,12 +78,12 @@ class AddresseeFinder {
         };
     }
 
-    private Optional<OrganisationId> brand(OrganisationId self, Selection.Found goods) {
+    private Optional<OrganisationId> brand(OrganisationId self, GoodsSelection.Found goods) {
         return goods.items().stream()
                 .findFirst()
                 .map(IssuedItem::brand)
                 .or(() -> resolver
-                        .resolve(self, new Selection.OfUnit(goods.units().getFirst()))
+                        .resolve(self, new GoodsSelection.OfUnit(goods.units().getFirst()))
                         .shares()
                         .stream()
                         .findFirst()

@@ -5,10 +5,10 @@ import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.RunTable;
-import com.jitrace.app.sync.readmodel.RunTableRepository;
+import com.jitrace.app.sync.readmodel.ItemRunBuffer;
+import com.jitrace.app.sync.readmodel.ItemRunTable;
+import com.jitrace.app.sync.readmodel.ItemRunTableRepository;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -22,20 +22,20 @@ import java.util.stream.Collectors;
 class ItemLotQueries {
     private final UnitOfWork unitOfWork;
     private final LotRepository lots;
-    private final RunTableRepository runTableRepository;
+    private final ItemRunTableRepository itemRunTableRepository;
 
     @Inject
-    ItemLotQueries(UnitOfWork unitOfWork, LotRepository lots, RunTableRepository runTableRepository) {
+    ItemLotQueries(UnitOfWork unitOfWork, LotRepository lots, ItemRunTableRepository itemRunTableRepository) {
         this.unitOfWork = unitOfWork;
         this.lots = lots;
-        this.runTableRepository = runTableRepository;
+        this.itemRunTableRepository = itemRunTableRepository;
     }
 
     /** The printed labels; an item without a lot is left out. */
     Map<IssuedItem, String> labels(OrganisationId brand, List<IssuedItem> items) {
         return unitOfWork.readDatabaseOf(brand, () -> {
-            RunBuffer runs = runTableRepository.buffer(RunTable.READ_MODEL);
-            Function<IssuedItem, Run.Span> span = item -> new Run.Span(item.index(), item.index());
+            ItemRunBuffer runs = itemRunTableRepository.buffer(ItemRunTable.READ_MODEL);
+            Function<IssuedItem, ItemStateRun.Span> span = item -> new ItemStateRun.Span(item.index(), item.index());
             items.stream()
                     .collect(Collectors.groupingBy(IssuedItem::ref, Collectors.mapping(span, Collectors.toList())))
                     .forEach(runs::preload);

@@ -1,16 +1,16 @@
 package com.jitrace.app.goods.fileimport;
 
 import com.jitrace.app.goods.catalogue.Gtin;
-import com.jitrace.app.goods.code.LabelText;
-import com.jitrace.app.goods.lot.DayColumns;
-import com.jitrace.app.goods.movement.step.TableAct;
+import com.jitrace.app.goods.code.ScannedLabelText;
+import com.jitrace.app.goods.lot.LotDateColumns;
+import com.jitrace.app.goods.movement.step.ImportableAct;
 import com.jitrace.app.goods.selection.SelectedItems;
 import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.ColumnSample;
-import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.table.TableKind;
+import com.jitrace.app.table.VoidedRowMark;
 import com.jitrace.app.text.BilingualText;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ final class MovementColumns {
             List.of(CODE, REGION, CITY, AT, TO, INTO, ReleaseColumns.LOT, ORDER, DESPATCH);
 
     // lists of codes have a running number called "item", and tills write day and time apart
-    private static final List<FileField> OF_EACH_ACT = List.of(
+    private static final List<ImportField> OF_EACH_ACT = List.of(
             field(
                             CODE,
                             ColumnHeader.CODE,
@@ -60,7 +60,7 @@ final class MovementColumns {
                     .firstWith(cell -> !cell.isEmpty() && !isTimeOfDay(cell)),
             field(STATUS, ColumnHeader.STATUS),
             field(CANCELLED, ColumnHeader.REJECTED));
-    private static final FileField ADDRESSEE = field(
+    private static final ImportField ADDRESSEE = field(
                     TO,
                     ColumnHeader.ADDRESSEE,
                     ColumnHeader.PARTNER,
@@ -69,13 +69,13 @@ final class MovementColumns {
                     ColumnHeader.DEALER_NAME,
                     ColumnHeader.DISTRIBUTOR)
             // that word alone also counts rows
-            .orCalled(ColumnHeader.PARTNER_NUMBER.and(FileField.spelled("编号").negate()));
-    private static final FileField TARGET = field(INTO, ColumnHeader.PARENT, ColumnHeader.CASE, ColumnHeader.PALLET);
-    private static final FileField LOT = field(ReleaseColumns.LOT, ColumnHeader.LOT);
+            .orCalled(ColumnHeader.PARTNER_NUMBER.and(ImportField.spelled("编号").negate()));
+    private static final ImportField TARGET = field(INTO, ColumnHeader.PARENT, ColumnHeader.CASE, ColumnHeader.PALLET);
+    private static final ImportField LOT = field(ReleaseColumns.LOT, ColumnHeader.LOT);
 
     /** Order and despatch numbers do not mark the header, because they may appear in a title above it. */
-    static final TableKind KIND = new TableKind(
-            TableKind.BYTES_MAX,
+    static final ImportTableLimits KIND = new ImportTableLimits(
+            ImportTableLimits.BYTES_MAX,
             ROWS_MAX,
             COLUMNS_MAX,
             header -> Stream.concat(OF_EACH_ACT.stream(), Stream.of(ADDRESSEE, TARGET, LOT))
@@ -85,22 +85,22 @@ final class MovementColumns {
     private MovementColumns() {}
 
     /** The error of a formula is a fault of its row only, so that the row can be left out. */
-    static FileField field(String id, ColumnHeader... headers) {
-        return FileField.of(
+    static ImportField field(String id, ColumnHeader... headers) {
+        return ImportField.of(
                         id,
                         BilingualText.of("table.field." + id),
-                        Stream.concat(Stream.of(FileField.spelled(id)), Stream.of(headers))
+                        Stream.concat(Stream.of(ImportField.spelled(id)), Stream.of(headers))
                                 .toList())
                 .exportedAs("table.field." + id)
                 .firstWith(cell -> !cell.isEmpty())
                 .brokenBy(Table.NOT_COMPUTED::equals);
     }
 
-    static List<FileField> of(TableAct act, Table table) {
-        List<FileField> fields = new ArrayList<>(OF_EACH_ACT);
-        if (act != TableAct.PACK && listsUnits(table)) {
+    static List<ImportField> of(ImportableAct act, Table table) {
+        List<ImportField> fields = new ArrayList<>(OF_EACH_ACT);
+        if (act != ImportableAct.PACK && listsUnits(table)) {
             // a warehouse's list has only the numbers of cases or pallets
-            FileField ofUnits = field(CODE, ColumnHeader.CASE, ColumnHeader.PALLET);
+            ImportField ofUnits = field(CODE, ColumnHeader.CASE, ColumnHeader.PALLET);
             fields.set(0, ofUnits.orCalled(header -> isBarcodeOfItems(table, header)));
         }
         if (isDeliveryListOfErp(act, table)) {
@@ -125,14 +125,14 @@ final class MovementColumns {
                                         .brokenBy(cell -> false));
                     case PACK -> List.of(TARGET);
                     case RELEASE ->
-                        Stream.concat(Stream.of(LOT), DayColumns.FIELDS.stream())
+                        Stream.concat(Stream.of(LOT), LotDateColumns.FIELDS.stream())
                                 .toList();
                     case SELL, RETURN, PARTNER_SALE -> TillColumns.FIELDS;
                     case STEP -> List.of(field(STEP, ColumnHeader.STEP));
-                    case RECEIVE, PARTNER_RETURN -> List.<FileField>of();
+                    case RECEIVE, PARTNER_RETURN -> List.<ImportField>of();
                 });
         fields.add(StatedGoodsValidator.GTIN);
-        if (act != TableAct.RELEASE) {
+        if (act != ImportableAct.RELEASE) {
             fields.add(LOT.brokenBy(cell -> false));
         }
         return fields;
@@ -146,8 +146,8 @@ final class MovementColumns {
     }
 
     /** The day of a document is often not that of its movement, so programs that name the receiver in JiTrace's words must match it. */
-    private static boolean isDeliveryListOfErp(TableAct act, Table table) {
-        return (act == TableAct.SHIP || act == TableAct.PARTNER_TRANSFER)
+    private static boolean isDeliveryListOfErp(ImportableAct act, Table table) {
+        return (act == ImportableAct.SHIP || act == ImportableAct.PARTNER_TRANSFER)
                 && table.header().stream()
                         .noneMatch(
                                 ColumnHeader.ADDRESSEE.or(ColumnHeader.PARTNER).or(ColumnHeader.SHIP_TO));
@@ -173,25 +173,25 @@ final class MovementColumns {
     }
 
     /** Goods come back because they are cancelled, rejected or expired, and a pack's step may be about any of that. */
-    static Set<RowMark> marks(TableAct act) {
+    static Set<VoidedRowMark> marks(ImportableAct act) {
         return switch (act) {
-            case RETURN, PARTNER_RETURN, STEP -> Set.of(RowMark.VOIDED);
-            case RECEIVE -> Set.of(RowMark.VOIDED, RowMark.CANCELLED, RowMark.NEGATIVE);
+            case RETURN, PARTNER_RETURN, STEP -> Set.of(VoidedRowMark.VOIDED);
+            case RECEIVE -> Set.of(VoidedRowMark.VOIDED, VoidedRowMark.CANCELLED, VoidedRowMark.NEGATIVE);
             case RELEASE, PACK, SHIP, PARTNER_TRANSFER, SELL, PARTNER_SALE ->
                 Set.of(
-                        RowMark.VOIDED,
-                        RowMark.CANCELLED,
-                        RowMark.REJECTED,
-                        RowMark.RETURNED,
-                        RowMark.EXPIRED,
-                        RowMark.NEGATIVE);
+                        VoidedRowMark.VOIDED,
+                        VoidedRowMark.CANCELLED,
+                        VoidedRowMark.REJECTED,
+                        VoidedRowMark.RETURNED,
+                        VoidedRowMark.EXPIRED,
+                        VoidedRowMark.NEGATIVE);
         };
     }
 
     /** The field that a program names by its id, or by a header that means it. */
-    static Optional<String> named(String name, List<FileField> fields) {
+    static Optional<String> named(String name, List<ImportField> fields) {
         return Stream.concat(
-                        fields.stream().filter(field -> field.isCalled(name)).map(FileField::id),
+                        fields.stream().filter(field -> field.isCalled(name)).map(ImportField::id),
                         MAPPED_TOGETHER.stream().filter(name::equalsIgnoreCase))
                 .findFirst();
     }
@@ -199,7 +199,7 @@ final class MovementColumns {
     /** One in 32 headers of twenty letters has the form of a code, but has no digit. */
     private static boolean namesGoods(String cell) {
         return cell.chars().anyMatch(Character::isDigit)
-                && (LabelText.code(cell).isPresent() || SelectedItems.isUnit(cell));
+                && (ScannedLabelText.code(cell).isPresent() || SelectedItems.isUnit(cell));
     }
 
     private static boolean isTimeOfDay(String cell) {

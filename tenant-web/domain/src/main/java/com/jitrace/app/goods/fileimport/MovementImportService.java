@@ -4,15 +4,15 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.FileImportService;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.ColumnChoices;
-import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.ImportCorrections;
-import com.jitrace.app.table.NamedChoices;
+import com.jitrace.app.table.MappedTable;
+import com.jitrace.app.table.NamedColumnChoices;
 import com.jitrace.app.table.UnreadableTableException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -49,13 +49,16 @@ public class MovementImportService {
     /** @param ignored the headers of columns to leave out */
     public ImportResult read(String act, byte[] bytes, ZoneId zone, List<String> ignored) {
         return read(
-                MovementImporter.options(act, zone), bytes, new NamedChoices(List.of(), ignored, List.of(), List.of()));
+                MovementImporter.options(act, zone),
+                bytes,
+                new NamedColumnChoices(List.of(), ignored, List.of(), List.of()));
     }
 
-    public ImportResult read(ImportOptions options, byte[] bytes, NamedChoices choices) {
+    public ImportResult read(ImportOptions options, byte[] bytes, NamedColumnChoices choices) {
         try {
             return fileImportService.look(
-                    fileImportService.upload(MovementImporter.KIND, bytes, options, choices), FileCheck.Window.NONE);
+                    fileImportService.upload(MovementImporter.KIND, bytes, options, choices),
+                    ImportFileCheck.Window.NONE);
         } catch (UnreadableTableException e) {
             return new ImportResult.Refused(
                     switch (e.fault().code()) {
@@ -67,7 +70,7 @@ public class MovementImportService {
     }
 
     public ImportResult look(String id) {
-        return isKnown(id) ? fileImportService.look(id, FileCheck.Window.NONE) : new ImportResult.Unknown();
+        return isKnown(id) ? fileImportService.look(id, ImportFileCheck.Window.NONE) : new ImportResult.Unknown();
     }
 
     /** @param chosen columns by field, counted from 0 */
@@ -99,7 +102,7 @@ public class MovementImportService {
                                 value))));
     }
 
-    private static String field(String name, FieldFile file) throws UnreadableTableException {
+    private static String field(String name, MappedTable file) throws UnreadableTableException {
         return MovementColumns.named(name, file.fields()).orElseThrow(() -> new UnreadableTableException(NO_COLUMN));
     }
 

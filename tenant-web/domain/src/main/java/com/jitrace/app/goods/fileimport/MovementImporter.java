@@ -4,30 +4,30 @@ import com.jitrace.app.extension.PackStepService;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.media.ArchiveRepository;
-import com.jitrace.app.goods.media.FileArchive;
+import com.jitrace.app.goods.media.UploadedZip;
+import com.jitrace.app.goods.media.UploadedZipRepository;
 import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.MovementRoles;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.ImportableAct;
 import com.jitrace.app.goods.movement.step.Step;
-import com.jitrace.app.goods.movement.step.TableAct;
 import com.jitrace.app.goods.recording.GatedParts;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.VisibleCodeReader;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.FieldFile;
-import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTableException;
+import com.jitrace.app.table.VoidedRowMark;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.Writer;
@@ -45,7 +45,7 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class MovementImporter implements Importer {
     public static final String KIND = "movements";
-    /** The option with a written {@link TableAct}. */
+    /** The option with a written {@link ImportableAct}. */
     public static final String ACT = "act";
 
     private static final String ZONE = "zone";
@@ -58,7 +58,7 @@ public class MovementImporter implements Importer {
     private final LotRepository lotRepository;
     private final PackStepService packStepService;
     private final ItemLotQueries itemLotQueries;
-    private final ArchiveRepository archiveRepository;
+    private final UploadedZipRepository uploadedZipRepository;
     private final MovementRoles movementRoles;
 
     @Inject
@@ -70,7 +70,7 @@ public class MovementImporter implements Importer {
             LotRepository lotRepository,
             PackStepService packStepService,
             ItemLotQueries itemLotQueries,
-            ArchiveRepository archiveRepository,
+            UploadedZipRepository uploadedZipRepository,
             MovementRoles movementRoles) {
         this.unitOfWork = unitOfWork;
         this.visibleCodeReader = visibleCodeReader;
@@ -79,7 +79,7 @@ public class MovementImporter implements Importer {
         this.lotRepository = lotRepository;
         this.packStepService = packStepService;
         this.itemLotQueries = itemLotQueries;
-        this.archiveRepository = archiveRepository;
+        this.uploadedZipRepository = uploadedZipRepository;
         this.movementRoles = movementRoles;
     }
 
@@ -88,8 +88,8 @@ public class MovementImporter implements Importer {
         return ImportOptions.of(ACT, act).with(ZONE, zone.getId());
     }
 
-    static TableAct act(ImportOptions options) {
-        return TableAct.read(options.text(ACT)).orElseThrow();
+    static ImportableAct act(ImportOptions options) {
+        return ImportableAct.read(options.text(ACT)).orElseThrow();
     }
 
     static ZoneId zone(ImportOptions options) {
@@ -113,11 +113,11 @@ public class MovementImporter implements Importer {
 
     /** Those that the user's roles allow. */
     public List<String> actsOf(UnitOfWork unitOfWork) {
-        return Stream.of(TableAct.values())
+        return Stream.of(ImportableAct.values())
                 .filter(one -> one.isForPartner()
                         ? MovementRoles.allowForPartners(unitOfWork)
                         : movementRoles.allow(one.act()))
-                .map(TableAct::written)
+                .map(ImportableAct::written)
                 .toList();
     }
 
@@ -142,7 +142,7 @@ public class MovementImporter implements Importer {
             throw new UnreadableTableException("movements.no-act");
         }
         Table table = MovementColumns.KIND.read(bytes);
-        List<FieldFault> broken = new FieldFile(table, fields(table, options), ColumnChoices.NONE).faults();
+        List<FieldFault> broken = new MappedTable(table, fields(table, options), ColumnChoices.NONE).faults();
         if (!broken.isEmpty()) {
             throw new UnreadableTableException(broken.getFirst());
         }
@@ -150,29 +150,30 @@ public class MovementImporter implements Importer {
     }
 
     @Override
-    public List<FileField> fields(Table table, ImportOptions options) {
+    public List<ImportField> fields(Table table, ImportOptions options) {
         return Stream.concat(
                         MovementColumns.of(act(options), table).stream(),
-                        ValueColumns.of(table.header(), packStepService.packsForFiles(), act(options)).stream())
+                        PackValueColumns.of(table.header(), packStepService.packsForFiles(), act(options)).stream())
                 .toList();
     }
 
     @Override
-    public Set<RowMark> marks(FieldFile file, ImportOptions options) {
+    public Set<VoidedRowMark> marks(MappedTable file, ImportOptions options) {
         return MovementColumns.marks(act(options));
     }
 
     @Override
-    public Writer check(FileCheck check) {
+    public Writer check(ImportFileCheck check) {
         OrganisationId self = unitOfWork.user().organisation();
-        List<Step> read = ValueColumns.withFiles(
-                new ImportCheck(check, unitOfWork.now(), issued(self), addresseeFinder.of(self)).steps(),
+        List<Step> read = PackValueColumns.withFiles(
+                new MovementImportCheck(check, unitOfWork.now(), issued(self), addresseeFinder.of(self)).steps(),
                 check,
                 packStepService.packsForFiles(),
-                FileArchive.of(archiveRepository, unitOfWork, check.options().text(FileArchive.OPTION)));
+                UploadedZip.of(
+                        uploadedZipRepository, unitOfWork, check.options().text(UploadedZip.OPTION)));
         StatedLotValidator stated = new StatedLotValidator(unitOfWork, lotRepository);
         for (Step step : read) {
-            if (step.action() instanceof Action.Release release && step.goods() instanceof Selection.Found found) {
+            if (step.action() instanceof Action.Release release && step.goods() instanceof GoodsSelection.Found found) {
                 stated.add(found.items().getFirst().productId(), release)
                         .ifPresent(fault -> check.fault(fault.withCode(MovementProblem.codeOf(fault.code()))
                                 .inLine(step.row())));
@@ -181,12 +182,12 @@ public class MovementImporter implements Importer {
         StatedGoodsValidator.checkLots(itemLotQueries, check, read);
         CheckedSteps steps = movementService.check(Step.innermostFirst(
                 read.stream().filter(step -> !check.hasFault(step.row())).toList()));
-        new StepReport(check, addresseeFinder.names(self)).add(steps);
-        return run -> movementService.record(steps, write -> run.whole(() -> StepReport.outcome(write.get())));
+        new ImportStepReporter(check, addresseeFinder.names(self)).add(steps);
+        return run -> movementService.record(steps, write -> run.whole(() -> ImportStepReporter.outcome(write.get())));
     }
 
-    private ImportCheck.CodeTable issued(OrganisationId self) {
-        return new ImportCheck.CodeTable() {
+    private MovementImportCheck.CodeTable issued(OrganisationId self) {
+        return new MovementImportCheck.CodeTable() {
             @Override
             public Map<String, String> translate(List<String> texts) {
                 return visibleCodeReader.translate(self, texts);

@@ -1,10 +1,10 @@
 package com.jitrace.app.goods.fileimport;
 
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.FieldFile.FieldRow;
+import com.jitrace.app.table.MappedTable.FieldRow;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -45,13 +45,13 @@ enum MovementProblem {
      */
     static FieldFault mistyped(FieldRow row, String meant, boolean ofBatch) {
         String typed = row.text(MovementColumns.CODE);
-        String serial = LabelText.of(typed).serial();
+        String serial = ScannedLabelText.of(typed).serial();
         FieldFault fault = CODE_MISTYPED.in(row, MovementColumns.CODE);
         if (!meant.isEmpty()
-                && LabelText.onOtherKeyboards(typed).stream()
+                && ScannedLabelText.onOtherKeyboards(typed).stream()
                         .anyMatch(code -> code.value().equals(meant))) {
             fault = row.fault(MovementColumns.CODE, "capture.keyboard");
-        } else if (LabelText.hasSeveral(typed)) {
+        } else if (ScannedLabelText.hasSeveral(typed)) {
             return row.fault(MovementColumns.CODE, "capture.several-labels").withCode("SEVERAL_LABELS");
         } else if (Sscc.isCut(typed)) {
             return fault;

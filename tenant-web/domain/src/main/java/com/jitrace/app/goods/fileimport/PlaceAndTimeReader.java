@@ -1,12 +1,12 @@
 package com.jitrace.app.goods.fileimport;
 
-import com.jitrace.app.geo.TypedPlace;
+import com.jitrace.app.geo.UnresolvedPlaceInput;
 import com.jitrace.app.goods.movement.step.EventTime;
-import com.jitrace.app.goods.movement.step.TableAct;
+import com.jitrace.app.goods.movement.step.ImportableAct;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.organisation.importing.FileCheck;
-import com.jitrace.app.table.FieldFile.FieldRow;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
+import com.jitrace.app.table.MappedTable.FieldRow;
+import com.jitrace.app.text.LocalisableMessage;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
@@ -18,13 +18,13 @@ final class PlaceAndTimeReader {
     private static final int CITY_CHARACTERS_MAX = 80;
     private static final int SUGGESTED_PLACES_MAX = 100;
 
-    private final FileCheck check;
+    private final ImportFileCheck check;
     private final ZoneId zone;
     private final long now;
-    private final Map<TypedPlace, Optional<PlaceInput>> places = new HashMap<>();
-    private final Map<TypedPlace, String> suggestedPlaces = new HashMap<>();
+    private final Map<UnresolvedPlaceInput, Optional<PlaceInput>> places = new HashMap<>();
+    private final Map<UnresolvedPlaceInput, String> suggestedPlaces = new HashMap<>();
 
-    PlaceAndTimeReader(FileCheck check, long now) {
+    PlaceAndTimeReader(ImportFileCheck check, long now) {
         this.check = check;
         this.zone = MovementImporter.zone(check.options());
         this.now = now;
@@ -40,20 +40,20 @@ final class PlaceAndTimeReader {
         // a country alone may be that of the receiver or of the origin
         boolean placed =
                 required || !city.isEmpty() || !row.text(MovementColumns.REGION).isEmpty();
-        TypedPlace typed =
-                new TypedPlace(row.text(MovementColumns.REGION), city, placed ? row.text(MovementColumns.COUNTRY) : "");
+        UnresolvedPlaceInput typed = new UnresolvedPlaceInput(
+                row.text(MovementColumns.REGION), city, placed ? row.text(MovementColumns.COUNTRY) : "");
         Optional<PlaceInput> place = places.computeIfAbsent(typed, PlaceInput::read);
         if (place.isEmpty() && (required || !typed.region().isEmpty())) {
             MovementProblem problem =
                     typed.region().isEmpty() ? MovementProblem.REGION_MISSING : MovementProblem.REGION_UNKNOWN;
             check.fault(problem.in(row, MovementColumns.REGION).withSuggestion(candidates(typed)));
         } else if (place.isEmpty() && !city.isEmpty()) {
-            check.noteOnce(Sentence.of("table.unplaced", city));
+            check.noteOnce(LocalisableMessage.of("table.unplaced", city));
         }
         return place;
     }
 
-    private String candidates(TypedPlace place) {
+    private String candidates(UnresolvedPlaceInput place) {
         return suggestedPlaces.size() < SUGGESTED_PLACES_MAX
                 ? suggestedPlaces.computeIfAbsent(place, one -> String.join(" ", one.candidates()))
                 : suggestedPlaces.getOrDefault(place, "");
@@ -71,7 +71,7 @@ final class PlaceAndTimeReader {
         List<Long> meanings = EventTime.meanings(typed, zone, now);
         Optional<Long> recent =
                 meanings.stream().filter(time -> EventTime.isRecent(time, now)).findFirst();
-        if (recent.isEmpty() && MovementImporter.act(check.options()) == TableAct.PARTNER_SALE) {
+        if (recent.isEmpty() && MovementImporter.act(check.options()) == ImportableAct.PARTNER_SALE) {
             // the engine checks its age; a day like 3/4/2027 must be written clearly
             return Optional.of(meanings)
                     .filter(all -> all.size() == 1)

@@ -1,16 +1,16 @@
 package com.jitrace.app.goods.fileimport;
 
-import com.jitrace.app.goods.code.LabelText;
-import com.jitrace.app.goods.lot.DayColumns;
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.code.ScannedLabelText;
+import com.jitrace.app.goods.lot.LotDateColumns;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotForm;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.movement.step.LabelledRelease;
-import com.jitrace.app.organisation.importing.FileCheck;
-import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.goods.movement.step.LabelLotDateReader;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
+import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.FieldFile.FieldRow;
+import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.table.Table;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,14 +24,14 @@ public final class ReleaseColumns {
 
     private record Reading(Action.Release release, List<FieldFault> faults) {}
 
-    private final DayColumns days;
+    private final LotDateColumns days;
     private final Map<List<String>, Reading> readings = new HashMap<>();
 
-    public ReleaseColumns(FileCheck check) {
-        days = new DayColumns(check);
+    public ReleaseColumns(ImportFileCheck check) {
+        days = new LotDateColumns(check);
     }
 
-    public Action.Release read(FieldRow row, LabelText label, Consumer<FieldFault> faults) {
+    public Action.Release read(FieldRow row, ScannedLabelText label, Consumer<FieldFault> faults) {
         Reading reading = readings.computeIfAbsent(
                 List.of(
                         row.text(LOT),
@@ -47,9 +47,9 @@ public final class ReleaseColumns {
         return reading.release();
     }
 
-    private Reading read(FieldRow row, LabelText label) {
+    private Reading read(FieldRow row, ScannedLabelText label) {
         List<FieldFault> faults = new ArrayList<>();
-        Action.Release release = LabelledRelease.of(
+        Action.Release release = LabelLotDateReader.of(
                 Action.Release.of(row.text(LOT), days.days(row, faults::add)),
                 label,
                 refusal -> faults.add(FieldFault.worded(LOT, refusal.code(), refusal::sentence)));
@@ -64,11 +64,11 @@ public final class ReleaseColumns {
         return new Reading(release, faults);
     }
 
-    public static RowChange describe(RowChange change, Action.Release release) {
-        LotDays days = release.days();
+    public static ImportRowChange describe(ImportRowChange change, Action.Release release) {
+        LotDates days = release.days();
         return change.with(LOT, release.lot().map(LotRepository::tidy).orElse(""))
-                .with(LotForm.MADE, LotDays.text(days.made()))
-                .with(LotForm.EXPIRES, LotDays.text(days.expires()))
-                .with(LotForm.BEST_BEFORE, LotDays.text(days.bestBefore()));
+                .with(LotForm.MADE, LotDates.text(days.made()))
+                .with(LotForm.EXPIRES, LotDates.text(days.expires()))
+                .with(LotForm.BEST_BEFORE, LotDates.text(days.bestBefore()));
     }
 }

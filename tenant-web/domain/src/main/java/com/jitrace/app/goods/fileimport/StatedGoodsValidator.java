@@ -2,19 +2,19 @@ package com.jitrace.app.goods.fileimport;
 
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.Step;
-import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.FieldFile;
-import com.jitrace.app.table.FieldFile.FieldRow;
-import com.jitrace.app.table.FileField;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.MappedTable;
+import com.jitrace.app.table.MappedTable.FieldRow;
+import com.jitrace.app.text.LocalisableMessage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 
 /** Compares the GTIN and the lot that a row states with the item of its code. */
 public final class StatedGoodsValidator {
-    public static final FileField GTIN = FileField.of("gtin", ColumnHeader.GTIN)
+    public static final ImportField GTIN = ImportField.of("gtin", ColumnHeader.GTIN)
             .firstWith(cell -> !cell.isEmpty())
             .brokenBy(cell -> false);
 
@@ -43,7 +43,7 @@ public final class StatedGoodsValidator {
     public static Optional<FieldFault> otherGtin(FieldRow row, IssuedItem item) {
         String stated = row.text(GTIN.id());
         return item.gtin().isContradictedBy(stated)
-                        && Gtin.read(LabelText.of(row.text(MovementColumns.CODE))
+                        && Gtin.read(ScannedLabelText.of(row.text(MovementColumns.CODE))
                                         .gtin())
                                 .map(printed -> printed.isContradictedBy(stated))
                                 .orElse(true)
@@ -53,12 +53,12 @@ public final class StatedGoodsValidator {
     }
 
     /** For items that are released already. One without a lot contradicts nothing. */
-    static void checkLots(ItemLotQueries lots, FileCheck check, List<Step> steps) {
-        FieldFile file = check.file();
+    static void checkLots(ItemLotQueries lots, ImportFileCheck check, List<Step> steps) {
+        MappedTable file = check.file();
         Map<OrganisationId, List<StatedLot>> byBrand = new HashMap<>();
         for (Step step : file.has(ReleaseColumns.LOT) ? steps : List.<Step>of()) {
             FieldRow row = file.row(file.table().row(step.row()));
-            if (step.goods() instanceof Selection.Found found
+            if (step.goods() instanceof GoodsSelection.Found found
                     && !(step.action() instanceof Action.Release)
                     && !row.text(ReleaseColumns.LOT).isEmpty()) {
                 found.items()
@@ -70,7 +70,8 @@ public final class StatedGoodsValidator {
     }
 
     /** Under the same headers files also number their deliveries, so a value must be known to be a lot. */
-    private static void checkLots(ItemLotQueries lots, FileCheck check, OrganisationId brand, List<StatedLot> rows) {
+    private static void checkLots(
+            ItemLotQueries lots, ImportFileCheck check, OrganisationId brand, List<StatedLot> rows) {
         Map<IssuedItem, String> labels =
                 lots.labels(brand, rows.stream().map(StatedLot::item).toList());
         Map<Boolean, List<StatedLot>> byAgreement = rows.stream()
@@ -91,7 +92,8 @@ public final class StatedGoodsValidator {
                         .fault(ReleaseColumns.LOT, "movements.fault.OTHER_LOT", header)
                         .withCode("OTHER_LOT"));
             } else {
-                check.noteOnce(Sentence.of("table.no-such-lot", one.row().line(), header, FieldFault.cut(one.lot())));
+                check.noteOnce(LocalisableMessage.of(
+                        "table.no-such-lot", one.row().line(), header, FieldFault.cut(one.lot())));
             }
         }
     }

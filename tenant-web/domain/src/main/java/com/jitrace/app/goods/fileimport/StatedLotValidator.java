@@ -1,11 +1,11 @@
 package com.jitrace.app.goods.fileimport;
 
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotForm;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.movement.step.LabelledRelease;
+import com.jitrace.app.goods.movement.step.LabelLotDateReader;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import java.util.HashMap;
@@ -19,7 +19,7 @@ public final class StatedLotValidator {
 
     private final UnitOfWork unitOfWork;
     private final LotRepository lotRepository;
-    private final Map<LotName, LotDays> days = new HashMap<>();
+    private final Map<LotName, LotDates> days = new HashMap<>();
     private final Map<Map.Entry<String, Action.Release>, Optional<FieldFault>> faults = new HashMap<>();
 
     public StatedLotValidator(UnitOfWork unitOfWork, LotRepository lotRepository) {
@@ -35,12 +35,12 @@ public final class StatedLotValidator {
                                 unitOfWork.user().organisation(), () -> add(product, label, release.days()))));
     }
 
-    private Optional<FieldFault> add(String product, String label, LotDays stated) {
+    private Optional<FieldFault> add(String product, String label, LotDates stated) {
         Optional<ProductionLot> stored = lotRepository.find(product, label);
         LotName name = new LotName(product, LotRepository.tidy(label).toLowerCase(Locale.ROOT));
-        LotDays known = days.getOrDefault(name, stored.map(ProductionLot::days).orElse(LotDays.NONE));
+        LotDates known = days.getOrDefault(name, stored.map(ProductionLot::days).orElse(LotDates.NONE));
         days.put(name, known.or(stated));
-        return LabelledRelease.contradiction(label, known, stated)
+        return LabelLotDateReader.contradiction(label, known, stated)
                 .map(refusal -> FieldFault.worded(
                         stated.expires().isPresent() ? LotForm.EXPIRES : LotForm.BEST_BEFORE,
                         refusal.code(),

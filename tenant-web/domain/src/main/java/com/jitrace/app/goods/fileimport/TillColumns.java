@@ -1,14 +1,14 @@
 package com.jitrace.app.goods.fileimport;
 
-import com.jitrace.app.goods.movement.step.TableAct;
+import com.jitrace.app.goods.movement.step.ImportableAct;
 import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.FieldFile;
-import com.jitrace.app.table.FieldFile.FieldRow;
-import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.MappedTable;
+import com.jitrace.app.table.MappedTable.FieldRow;
+import com.jitrace.app.table.VoidedRowMark;
+import com.jitrace.app.text.NumberParser;
 import com.jitrace.app.text.SpellingNormaliser;
-import com.jitrace.app.text.WrittenNumber;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -19,14 +19,14 @@ import java.util.stream.Stream;
  *
  * @param signed whether the file has negative quantities; in a file of returns the positive ones are then sales
  */
-record TillColumns(TableAct act, boolean signed) {
+record TillColumns(ImportableAct act, boolean signed) {
     private static final String TYPE = "type";
     private static final String QUANTITY = "quantity";
     private static final String AMOUNT = "amount";
-    static final List<FileField> FIELDS = Stream.of(
-                    FileField.of(TYPE, ColumnHeader.TRANSACTION_TYPE, ColumnHeader.TYPE),
-                    FileField.of(QUANTITY, ColumnHeader.QUANTITY),
-                    FileField.of(AMOUNT, ColumnHeader.AMOUNT))
+    static final List<ImportField> FIELDS = Stream.of(
+                    ImportField.of(TYPE, ColumnHeader.TRANSACTION_TYPE, ColumnHeader.TYPE),
+                    ImportField.of(QUANTITY, ColumnHeader.QUANTITY),
+                    ImportField.of(AMOUNT, ColumnHeader.AMOUNT))
             .map(field -> field.firstWith(cell -> !cell.isEmpty()).brokenBy(cell -> false))
             .toList();
 
@@ -34,8 +34,8 @@ record TillColumns(TableAct act, boolean signed) {
     private static final Pattern SALE = Pattern.compile("sale|sold|verkauf|vente|venta|vendita|销售");
     private static final Pattern ZERO = Pattern.compile("0+([.,]0+)?");
 
-    static TillColumns of(FieldFile file, TableAct act) {
-        return new TillColumns(act, file.rows().anyMatch(row -> WrittenNumber.isNegative(row.text(QUANTITY))));
+    static TillColumns of(MappedTable file, ImportableAct act) {
+        return new TillColumns(act, file.rows().anyMatch(row -> NumberParser.isNegative(row.text(QUANTITY))));
     }
 
     /** Present if the row is not what the file records. */
@@ -51,20 +51,20 @@ record TillColumns(TableAct act, boolean signed) {
         if (isRefund(row.text(TYPE))) {
             return Optional.of(TYPE);
         } else if (says(row.text(MovementColumns.STATUS), VOID)
-                || RowMark.RETURNED.isCalled(row.text(MovementColumns.STATUS))) {
+                || VoidedRowMark.RETURNED.isCalled(row.text(MovementColumns.STATUS))) {
             return Optional.of(MovementColumns.STATUS);
-        } else if (WrittenNumber.isNegative(row.text(QUANTITY))
+        } else if (NumberParser.isNegative(row.text(QUANTITY))
                 || ZERO.matcher(row.text(QUANTITY)).matches()) {
             return Optional.of(QUANTITY);
         }
-        return WrittenNumber.isNegative(row.text(AMOUNT)) ? Optional.of(AMOUNT) : Optional.empty();
+        return NumberParser.isNegative(row.text(AMOUNT)) ? Optional.of(AMOUNT) : Optional.empty();
     }
 
     private Optional<String> saleIn(FieldRow row) {
         if (says(row.text(TYPE), SALE)) {
             return Optional.of(TYPE);
         }
-        boolean positive = !row.text(QUANTITY).isEmpty() && !WrittenNumber.isNegative(row.text(QUANTITY));
+        boolean positive = !row.text(QUANTITY).isEmpty() && !NumberParser.isNegative(row.text(QUANTITY));
         return signed && positive && !isRefund(row.text(TYPE)) ? Optional.of(QUANTITY) : Optional.empty();
     }
 
@@ -75,7 +75,7 @@ record TillColumns(TableAct act, boolean signed) {
     /** A till voids a sale to take it back. */
     private static boolean isRefund(String cell) {
         return !cell.isEmpty()
-                && Stream.of(RowMark.RETURNED, RowMark.VOIDED, RowMark.CANCELLED)
+                && Stream.of(VoidedRowMark.RETURNED, VoidedRowMark.VOIDED, VoidedRowMark.CANCELLED)
                         .anyMatch(mark -> mark.isCalled(cell));
     }
 }

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.firstlabel;
 import com.jitrace.app.goods.code.CodeRevealService;
 import com.jitrace.app.goods.code.LabelAddressFinder;
 import com.jitrace.app.goods.label.LabelDesign;
-import com.jitrace.app.goods.label.LabelItem;
+import com.jitrace.app.goods.label.LabelItemData;
 import com.jitrace.app.goods.label.LabelProof;
 import com.jitrace.app.goods.label.LabelProofService;
 import com.jitrace.app.organisation.account.Allowed;
@@ -42,8 +42,8 @@ public class FirstLabelPreviewService {
     }
 
     public Optional<ShownLabel> show() {
-        FirstLabel now = firstLabelProgressService.read();
-        if (!now.isReadyFor(FirstLabel.Next.SCAN)
+        FirstLabelStatus now = firstLabelProgressService.read();
+        if (!now.isReadyFor(FirstLabelStatus.Next.SCAN)
                 || !(labelProofService.ofBatch(LabelDesign.STANDARD, now.ref(), "")
                         instanceof LabelProof.Printable proof)) {
             return Optional.empty();
@@ -52,7 +52,7 @@ public class FirstLabelPreviewService {
         return codeRevealService
                 .item(brand, now.ref(), 0)
                 .map(item -> new ShownLabel(
-                        proof.svg(new LabelItem(now.ref(), 1, item.code().value(), "")),
+                        proof.svg(new LabelItemData(now.ref(), 1, item.code().value(), "")),
                         labelAddressFinder
                                 .of(brand)
                                 .digitalLink(item.gtin().value(), item.code().value())));

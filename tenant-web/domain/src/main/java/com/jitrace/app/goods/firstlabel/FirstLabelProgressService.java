@@ -4,7 +4,7 @@ import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.code.CodeBatch;
 import com.jitrace.app.goods.code.CodeBatchRepository;
-import com.jitrace.app.goods.firstlabel.FirstLabel.Next;
+import com.jitrace.app.goods.firstlabel.FirstLabelStatus.Next;
 import com.jitrace.app.goods.printing.PrintOrder;
 import com.jitrace.app.goods.printing.PrintOrderViewService;
 import com.jitrace.app.organisation.account.Allowed;
@@ -13,8 +13,8 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.OutboxMessage;
 import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -52,7 +52,7 @@ public class FirstLabelProgressService {
         this.outboxRepository = outboxRepository;
     }
 
-    public FirstLabel read() {
+    public FirstLabelStatus read() {
         FirstLabelProgress row = unitOfWork.inTransaction(firstLabelRepository::find);
         Optional<PrintOrder> print = Optional.of(row.printId())
                 .filter(id -> !id.isEmpty())
@@ -76,7 +76,7 @@ public class FirstLabelProgressService {
                             .isPresent();
             Position at = beforeCodes(row, batch.isPresent(), refused)
                     .orElseGet(() -> printedElsewhere ? new Position(Next.CODES, false) : withCodes(row, print, open));
-            return new FirstLabel(
+            return new FirstLabelStatus(
                     at.next(),
                     at.pending(),
                     row.productId(),
@@ -105,7 +105,7 @@ public class FirstLabelProgressService {
     }
 
     private Position withCodes(FirstLabelProgress row, Optional<PrintOrder> print, boolean releasing) {
-        List<String> status = Run.within(readModelQueries.runs(row.ref(), 0, 0), 0, 0).stream()
+        List<String> status = ItemStateRun.within(readModelQueries.runs(row.ref(), 0, 0), 0, 0).stream()
                 .map(run -> run.state().status())
                 .toList();
         if (status.contains(ItemState.CANCELLED)) {

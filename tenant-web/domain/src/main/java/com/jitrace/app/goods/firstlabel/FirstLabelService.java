@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.firstlabel;
 
 import com.jitrace.app.goods.code.CodeOrderService;
-import com.jitrace.app.goods.firstlabel.FirstLabel.Next;
+import com.jitrace.app.goods.firstlabel.FirstLabelStatus.Next;
 import com.jitrace.app.goods.label.LabelFormat;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseRange;
@@ -9,7 +9,7 @@ import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.printing.PrintOrderService;
 import com.jitrace.app.goods.printing.PrintRequest;
 import com.jitrace.app.goods.printing.PrintResult;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.SoleApprovalService;
@@ -54,7 +54,7 @@ public class FirstLabelService {
 
     /** Returns the faults. */
     public List<FieldFault> orderCodes(int count) {
-        FirstLabel now = firstLabelProgressService.read();
+        FirstLabelStatus now = firstLabelProgressService.read();
         if (!now.isReadyFor(Next.CODES)) {
             return List.of(FieldFault.of("", NOT_NEXT));
         }
@@ -73,7 +73,7 @@ public class FirstLabelService {
 
     /** Orders a PDF in the standard design, and approves it if this person can do so at once. Returns the faults. */
     public List<FieldFault> orderLabels() {
-        FirstLabel now = firstLabelProgressService.read();
+        FirstLabelStatus now = firstLabelProgressService.read();
         if (!now.isReadyFor(Next.LABELS)) {
             return List.of(FieldFault.of("", NOT_NEXT));
         }
@@ -101,12 +101,12 @@ public class FirstLabelService {
 
     /** Empty unless the release is the next step, and the labels are approved. */
     public Optional<RecordingResult> release() {
-        FirstLabel now = firstLabelProgressService.read();
+        FirstLabelStatus now = firstLabelProgressService.read();
         if (!now.isReadyFor(Next.RELEASE)) {
             return Optional.empty();
         }
         RecordingResult recorded = movementService.record(
-                new ReleaseRange(new Selection.Range(now.ref(), 0, now.count() - 1), Optional.empty()));
+                new ReleaseRange(new GoodsSelection.Range(now.ref(), 0, now.count() - 1), Optional.empty()));
         if (recorded instanceof RecordingResult.Waiting waiting) {
             unitOfWork.inTransaction(() -> firstLabelRepository.store(new FirstLabelProgress(
                     now.productId(),

@@ -1,11 +1,11 @@
 package com.jitrace.app.goods.firstlabel;
 
 import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.goods.catalogue.MinimalProductForm;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.catalogue.ProductDraftService;
 import com.jitrace.app.goods.catalogue.ProductService;
-import com.jitrace.app.goods.catalogue.ProductWords;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -41,14 +41,14 @@ public class FirstProductService {
     }
 
     /** The words of the newest draft, such as one prepared with the application, or else of a published product. */
-    public Optional<ProductWords> suggestion() {
+    public Optional<MinimalProductForm> suggestion() {
         return productDraftService.all().stream()
                 .findFirst()
                 .flatMap(draft ->
-                        productDraftService.find(draft.gtin()).map(sheet -> ProductWords.of(draft.gtin(), sheet)))
+                        productDraftService.find(draft.gtin()).map(sheet -> MinimalProductForm.of(draft.gtin(), sheet)))
                 .or(() -> productCatalogue.all(unitOfWork.user().organisation()).stream()
                         .findFirst()
-                        .map(product -> ProductWords.of(product.gtin(), product.sheet())));
+                        .map(product -> MinimalProductForm.of(product.gtin(), product.sheet())));
     }
 
     public String sampleGtin() {
@@ -56,7 +56,7 @@ public class FirstProductService {
     }
 
     /** A published product with this GTIN stays as it is, and so does a draft that has more than words. Returns the faults. */
-    public List<FieldFault> choose(ProductWords words, List<String> pictures) {
+    public List<FieldFault> choose(MinimalProductForm words, List<String> pictures) {
         long outboxId = 0;
         if (find(words).isEmpty()) {
             switch (productService.take(words.form(pictures))) {
@@ -68,7 +68,8 @@ public class FirstProductService {
             String gtin = Gtin.read(words.gtin()).orElseThrow().value();
             productDraftService
                     .find(gtin)
-                    .filter(draft -> draft.equals(ProductWords.of(gtin, draft).sheet()))
+                    .filter(draft ->
+                            draft.equals(MinimalProductForm.of(gtin, draft).sheet()))
                     .ifPresent(draft -> productDraftService.discard(gtin));
         }
         FirstLabelProgress chosen =
@@ -77,7 +78,7 @@ public class FirstProductService {
         return List.of();
     }
 
-    private Optional<Product> find(ProductWords words) {
+    private Optional<Product> find(MinimalProductForm words) {
         return productCatalogue
                 .withGtin(unitOfWork.user().organisation(), words.gtin())
                 .filter(product -> !product.isWithdrawn());

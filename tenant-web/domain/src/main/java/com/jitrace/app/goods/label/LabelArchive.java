@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.label;
 
 import com.jitrace.app.json.JsonFactory;
-import com.jitrace.app.label.Typesetter;
+import com.jitrace.app.label.LabelTypesetter;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import java.io.BufferedOutputStream;
@@ -37,17 +37,17 @@ public record LabelArchive(LabelProof.Printable proof, LabelFormat format, int l
      * @param items gives the label at a position from 0 to count - 1
      * @param progress hears the position of each label that is written
      */
-    public void write(int count, IntFunction<LabelItem> items, IntConsumer progress, OutputStream out)
+    public void write(int count, IntFunction<LabelItemData> items, IntConsumer progress, OutputStream out)
             throws IOException {
         JsonArrayBuilder files = JsonFactory.array();
         StringBuilder sums = new StringBuilder();
         try (ZipOutputStream zip = new ZipOutputStream(out);
-                Typesetter typesetter = new Typesetter()) {
+                LabelTypesetter typesetter = new LabelTypesetter()) {
             zip.setLevel(Deflater.BEST_SPEED);
             for (int from = 0; from < count; from += labelsPerFile()) {
                 int end = Math.min(count, from + labelsPerFile());
-                LabelItem first = items.apply(from);
-                LabelItem last = items.apply(end - 1);
+                LabelItemData first = items.apply(from);
+                LabelItemData last = items.apply(end - 1);
                 String name = String.format(
                         Locale.ROOT, "%s-%07d-%07d%s", first.ref(), first.number(), last.number(), format.ending);
                 zip.putNextEntry(new ZipEntry(name));
@@ -69,11 +69,12 @@ public record LabelArchive(LabelProof.Printable proof, LabelFormat format, int l
         }
     }
 
-    private String writeHashed(Stream<LabelItem> items, Typesetter typesetter, OutputStream out) throws IOException {
+    private String writeHashed(Stream<LabelItemData> items, LabelTypesetter typesetter, OutputStream out)
+            throws IOException {
         try {
             MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
             OutputStream hashed = new BufferedOutputStream(new DigestOutputStream(out, sha256));
-            new LabelFile(proof.layout(), typesetter).write(format, items, hashed);
+            new LabelFileWriter(proof.layout(), typesetter).write(format, items, hashed);
             hashed.flush();
             return HexFormat.of().formatHex(sha256.digest());
         } catch (NoSuchAlgorithmException e) {
@@ -93,14 +94,14 @@ public record LabelArchive(LabelProof.Printable proof, LabelFormat format, int l
                 .add("hiddenCodes", design.has(LabelDesign.LabelPart.HIDDEN_CODE));
     }
 
-    private static JsonObjectBuilder range(int count, LabelItem first, LabelItem last) {
+    private static JsonObjectBuilder range(int count, LabelItemData first, LabelItemData last) {
         return JsonFactory.object()
                 .add("count", count)
                 .add("first", named(first))
                 .add("last", named(last));
     }
 
-    private static JsonObjectBuilder named(LabelItem item) {
+    private static JsonObjectBuilder named(LabelItemData item) {
         return JsonFactory.object().add("number", item.number()).add("serial", item.code());
     }
 

@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.label;
 
-import com.jitrace.app.label.PageGrid;
+import com.jitrace.app.label.LabelPageGrid;
+import com.jitrace.app.label.LabelTypesetter;
 import com.jitrace.app.label.PrinterResolution;
-import com.jitrace.app.label.Typesetter;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
@@ -117,7 +117,7 @@ public record LabelDesign(
         return symbol == Symbology.QR_HIDDEN;
     }
 
-    public PageGrid grid() {
+    public LabelPageGrid grid() {
         return stock.grid(width, height);
     }
 
@@ -126,7 +126,7 @@ public record LabelDesign(
     }
 
     /** What keeps it from being laid out. */
-    List<FieldFault> faults(Typesetter typesetter) {
+    List<FieldFault> faults(LabelTypesetter typesetter) {
         List<FieldFault> faults = new ArrayList<>();
         if (Math.min(width, height) < SIDE_MM_MIN || Math.max(width, height) > SIDE_MM_MAX) {
             faults.add(FieldFault.of("width", "labels.size-bad", SIDE_MM_MIN, SIDE_MM_MAX));

@@ -29,7 +29,7 @@ public record LabelFacts(
     }
 
     /** What the label's QR code holds. */
-    String symbolLink(Symbology symbol, LabelItem item) {
+    String symbolLink(Symbology symbol, LabelItemData item) {
         return symbol == Symbology.QR_HIDDEN
                 ? HiddenCodeLink.of(base, item.code(), item.hiddenCode())
                 : link(symbol, item.code());

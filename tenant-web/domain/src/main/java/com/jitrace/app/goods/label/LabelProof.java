@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.label;
 
 import com.jitrace.app.label.Gs1Data;
-import com.jitrace.app.label.Typesetter;
+import com.jitrace.app.label.LabelTypesetter;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -11,29 +11,29 @@ import java.util.stream.Stream;
 public sealed interface LabelProof {
     /** It fits. */
     final class Printable implements LabelProof {
-        private final ItemLayout layout;
+        private final ItemLabelLayout layout;
         private final String svg;
-        private final List<Sentence> warnings;
+        private final List<LocalisableMessage> warnings;
 
-        private Printable(ItemLayout layout, String svg, List<Sentence> warnings) {
+        private Printable(ItemLabelLayout layout, String svg, List<LocalisableMessage> warnings) {
             this.layout = layout;
             this.svg = svg;
             this.warnings = warnings;
         }
 
-        Printable with(Sentence warning) {
+        Printable with(LocalisableMessage warning) {
             return new Printable(
                     layout,
                     svg,
                     Stream.concat(warnings.stream(), Stream.of(warning)).toList());
         }
 
-        ItemLayout layout() {
+        ItemLabelLayout layout() {
             return layout;
         }
 
         @Override
-        public List<Sentence> warnings() {
+        public List<LocalisableMessage> warnings() {
             return warnings;
         }
 
@@ -42,8 +42,8 @@ public sealed interface LabelProof {
             return svg;
         }
 
-        public String svg(LabelItem item) {
-            try (Typesetter typesetter = new Typesetter()) {
+        public String svg(LabelItemData item) {
+            try (LabelTypesetter typesetter = new LabelTypesetter()) {
                 return layout.svg(item, typesetter);
             }
         }
@@ -64,12 +64,12 @@ public sealed interface LabelProof {
     }
 
     /** What the brand should know before it prints. */
-    default List<Sentence> warnings() {
+    default List<LocalisableMessage> warnings() {
         return List.of();
     }
 
     static LabelProof of(LabelDesign design, LabelFacts facts) {
-        try (Typesetter typesetter = new Typesetter()) {
+        try (LabelTypesetter typesetter = new LabelTypesetter()) {
             List<FieldFault> faults = design.faults(typesetter);
             if (!faults.isEmpty()) {
                 return new Unprintable(faults);
@@ -81,9 +81,9 @@ public sealed interface LabelProof {
                     && !typesetter.canPrint(facts.brand() + " " + facts.product())) {
                 return Unprintable.of("design", "labels.names-bad");
             }
-            return LayoutSearch.best(design, facts, typesetter)
+            return LabelLayoutSearch.best(design, facts, typesetter)
                     .<LabelProof>map(layout ->
-                            new Printable(layout, layout.svg(LabelItem.SAMPLE, typesetter), layout.warnings()))
+                            new Printable(layout, layout.svg(LabelItemData.SAMPLE, typesetter), layout.warnings()))
                     .orElseGet(() -> Unprintable.of("design", "labels.too-small"));
         }
     }

@@ -8,12 +8,12 @@ import com.jitrace.app.goods.context.ProductLabelTextReader;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -90,12 +90,12 @@ public class LabelProofService {
         return proof instanceof LabelProof.Printable fits
                         && !design.symbol().isQr()
                         && productLabelTextReader.requiresQrCode(brand, product.gtin())
-                ? fits.with(Sentence.of("labels.qr-required"))
+                ? fits.with(LocalisableMessage.of("labels.qr-required"))
                 : proof;
     }
 
     private LabelProof proof(LabelDesign design, String product, String gtin, PrintedLot lot, List<String> packLines) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         return LabelProof.of(
                 design,
                 new LabelFacts(

@@ -41,7 +41,7 @@ public class ContractLotDelivery implements PreSubmitDelivery {
     }
 
     /** Returns the lot's id; repeatable. The caller has checked that the user may release this product. Call it outside transactions. */
-    public String open(OrganisationId brand, String product, String label, LotDays days) {
+    public String open(OrganisationId brand, String product, String label, LotDates days) {
         String party = organisationDirectory.brandParty(brand);
         return unitOfWork.inDatabaseOf(brand, () -> {
             LotRepository.Named lot = lotRepository.named(product, label);

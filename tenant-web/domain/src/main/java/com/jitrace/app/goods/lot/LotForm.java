@@ -1,11 +1,11 @@
 package com.jitrace.app.goods.lot;
 
-import com.jitrace.app.extension.FieldSet;
 import com.jitrace.app.extension.PackField;
+import com.jitrace.app.extension.PackFieldSet;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.DayParser;
+import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.text.SpellingNormaliser;
-import com.jitrace.app.text.WrittenDay;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
@@ -29,11 +29,12 @@ public record LotForm(String product, String lot, Map<String, String> values) {
     public static final String BEST_BEFORE = "bestbefore";
 
     /** The lot's attributes with those of this form. A pack's required ones are asked for as soon as the lot has any of its values. */
-    Map<String, String> attributesOver(Map<String, String> known, List<FieldSet> sets, Consumer<FieldFault> faults) {
+    Map<String, String> attributesOver(
+            Map<String, String> known, List<PackFieldSet> sets, Consumer<FieldFault> faults) {
         Map<String, String> next = new HashMap<>(known);
         Map<String, String> unknown = new TreeMap<>(values);
         unknown.keySet().removeAll(Set.of(MADE, EXPIRES, BEST_BEFORE));
-        for (FieldSet set : sets) {
+        for (PackFieldSet set : sets) {
             Set<String> names = set.fields().stream().map(PackField::name).collect(Collectors.toSet());
             if (unknown.keySet().removeAll(names)) {
                 Map<String, String> own = set.canonical(names.stream()
@@ -41,7 +42,8 @@ public record LotForm(String product, String lot, Map<String, String> values) {
                                 name -> name, name -> values.getOrDefault(name, known.getOrDefault(name, "")))));
                 if (!own.isEmpty()) {
                     set.faults(own)
-                            .forEach((name, words) -> faults.accept(new FieldFault(0, name, Sentence.ofPack(words))));
+                            .forEach((name, words) ->
+                                    faults.accept(new FieldFault(0, name, LocalisableMessage.ofPack(words))));
                 }
                 next.keySet().removeAll(names);
                 next.putAll(own);
@@ -54,8 +56,8 @@ public record LotForm(String product, String lot, Map<String, String> values) {
     }
 
     /** The lot's days with those of this form; what cannot be read goes to {@code faults}. */
-    LotDays over(LotDays known, Consumer<FieldFault> faults) {
-        LotDays next = new LotDays(
+    LotDates over(LotDates known, Consumer<FieldFault> faults) {
+        LotDates next = new LotDates(
                 day(MADE, known.made(), faults),
                 day(EXPIRES, known.expires(), faults),
                 day(BEST_BEFORE, known.bestBefore(), faults));
@@ -82,7 +84,7 @@ public record LotForm(String product, String lot, Map<String, String> values) {
     }
 
     private static List<LocalDate> meanings(String field, String typed) {
-        return WrittenDay.meanings(typed).stream()
+        return DayParser.meanings(typed).stream()
                 .map(day -> field.equals(MADE) ? day.first() : day.last())
                 .toList();
     }

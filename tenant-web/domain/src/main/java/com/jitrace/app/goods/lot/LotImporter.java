@@ -2,20 +2,20 @@ package com.jitrace.app.goods.lot;
 
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.importing.Importer;
-import com.jitrace.app.organisation.importing.RowChange;
 import com.jitrace.app.table.ColumnHeader;
-import com.jitrace.app.table.FieldFile;
-import com.jitrace.app.table.FieldFile.FieldRow;
-import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.ImportTableLimits;
+import com.jitrace.app.table.MappedTable;
+import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTableException;
+import com.jitrace.app.table.VoidedRowMark;
 import com.jitrace.app.text.BilingualText;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -50,64 +50,65 @@ public class LotImporter implements Importer {
 
     @Override
     public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
-        return TableKind.of(ROWS_MAX, fields()).read(bytes);
+        return ImportTableLimits.of(ROWS_MAX, fields()).read(bytes);
     }
 
     @Override
-    public List<FileField> fields(Table table, ImportOptions options) {
+    public List<ImportField> fields(Table table, ImportOptions options) {
         return fields();
     }
 
-    private List<FileField> fields() {
-        List<FileField> fields = new ArrayList<>(List.of(
-                FileField.of(PRODUCT, BilingualText.of("table.field.gtin"), List.of(ColumnHeader.GTIN))
+    private List<ImportField> fields() {
+        List<ImportField> fields = new ArrayList<>(List.of(
+                ImportField.of(PRODUCT, BilingualText.of("table.field.gtin"), List.of(ColumnHeader.GTIN))
                         .exportedAs("table.field.gtin"),
-                FileField.of(LOT, ColumnHeader.LOT).required()));
-        fields.addAll(DayColumns.FIELDS);
+                ImportField.of(LOT, ColumnHeader.LOT).required()));
+        fields.addAll(LotDateColumns.FIELDS);
         lotService.fields().forEach(set -> set.fields().forEach(field -> fields.add(field.asColumn())));
         return fields;
     }
 
     @Override
-    public Set<RowMark> marks(FieldFile file, ImportOptions options) {
-        return RowMark.OF_DESCRIPTIONS;
+    public Set<VoidedRowMark> marks(MappedTable file, ImportOptions options) {
+        return VoidedRowMark.OF_DESCRIPTIONS;
     }
 
     @Override
-    public Writer check(FileCheck check) throws UnreadableTableException {
+    public Writer check(ImportFileCheck check) throws UnreadableTableException {
         if (!check.file().has(PRODUCT)) {
             throw new UnreadableTableException("import.column-missing", "gtin");
         }
         check.askAbout(ColumnHeader.SERIAL, ColumnHeader.LOT, ColumnHeader.EXPIRES, ColumnHeader.BEST_BEFORE);
-        DayColumns days = new DayColumns(check);
+        LotDateColumns days = new LotDateColumns(check);
         List<LotService.Typed> rows =
                 check.wholeRows().stream().map(row -> typed(row, days)).toList();
         lotService.preview(rows, check::fault).forEach(lot -> describe(lot, check));
         return run -> lotService.store(rows, run);
     }
 
-    private static LotService.Typed typed(FieldRow row, DayColumns days) {
+    private static LotService.Typed typed(FieldRow row, LotDateColumns days) {
         Map<String, String> values = row.values();
         values.keySet().removeAll(Set.of(PRODUCT, LOT));
         values.putAll(days.of(row));
         return new LotService.Typed(row.line(), new LotForm(row.text(PRODUCT), row.text(LOT), values));
     }
 
-    private static void describe(LotService.Checked lot, FileCheck check) {
-        LotDays before = lot.known().map(ProductionLot::days).orElse(LotDays.NONE);
+    private static void describe(LotService.Checked lot, ImportFileCheck check) {
+        LotDates before = lot.known().map(ProductionLot::days).orElse(LotDates.NONE);
         String label = lot.known().map(ProductionLot::label).orElseGet(() -> LotRepository.tidy(lot.label()));
         if (before.expires().isPresent() && !before.expires().equals(lot.days().expires())) {
-            check.note(Sentence.of(
+            check.note(LocalisableMessage.of(
                     "lots.expiry-changes",
                     label,
-                    LotDays.text(before.expires()),
-                    LotDays.text(lot.days().expires())));
+                    LotDates.text(before.expires()),
+                    LotDates.text(lot.days().expires())));
         }
         String product = check.file().cell(lot.line(), PRODUCT);
         check.row(
                 lot.line(),
                 lot.known().isEmpty(),
-                RowChange.of(label + " · " + Gtin.read(product).map(Gtin::value).orElse(product))
+                ImportRowChange.of(label + " · "
+                                + Gtin.read(product).map(Gtin::value).orElse(product))
                         .withAll(before.texts(), lot.days().texts())
                         .withAll(lot.known().map(ProductionLot::attributes).orElse(Map.of()), lot.attributes()));
     }

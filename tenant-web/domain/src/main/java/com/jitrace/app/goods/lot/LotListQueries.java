@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.document.StoredValues;
+import com.jitrace.app.sync.document.CanonicalValueJson;
 import com.jitrace.app.sync.readmodel.ItemQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -66,12 +66,12 @@ class LotListQueries {
                                 row.getString("name"),
                                 row.getString("gtin"),
                                 row.getString("label"),
-                                LotDays.of(
+                                LotDates.of(
                                         row.getString("made_on"),
                                         row.getString("expires_on"),
                                         row.getString("best_before")),
                                 row.getLong("items"),
                                 row.getLong("unsold"),
-                                StoredValues.read(row.getString("attributes"))));
+                                CanonicalValueJson.read(row.getString("attributes"))));
     }
 }

@@ -99,7 +99,7 @@ public class LotRepository {
     }
 
     /** Gives a lot those of these days that it lacks; the others never change in passing. */
-    public void addDays(String id, LotDays days) {
+    public void addDays(String id, LotDates days) {
         ProductionLot lot = session.find(ProductionLot.class, id);
         lot.date(lot.days().or(days));
     }

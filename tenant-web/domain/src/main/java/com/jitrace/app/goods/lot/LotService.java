@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.lot;
 
 import com.jitrace.app.extension.EnabledPackCache;
-import com.jitrace.app.extension.FieldSet;
+import com.jitrace.app.extension.PackFieldSet;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.organisation.account.Allowed;
@@ -39,7 +39,7 @@ public class LotService {
             String product,
             String gtin,
             String label,
-            LotDays days,
+            LotDates days,
             long items,
             long unsold,
             Map<String, String> attributes) {}
@@ -51,7 +51,7 @@ public class LotService {
             String product,
             String label,
             Optional<ProductionLot> known,
-            LotDays days,
+            LotDates days,
             Map<String, String> attributes) {}
 
     private final UnitOfWork unitOfWork;
@@ -89,7 +89,7 @@ public class LotService {
     }
 
     /** What packs and the brand add to a lot. */
-    public List<FieldSet> fields() {
+    public List<PackFieldSet> fields() {
         return enabledPackCache.of(unitOfWork.user().organisation()).lotFields();
     }
 
@@ -99,7 +99,7 @@ public class LotService {
 
     /** Stores each row, or none. */
     SaveResult store(List<Typed> rows, ImportRun run) {
-        List<FieldSet> fields = fields();
+        List<PackFieldSet> fields = fields();
         String brand = organisationDirectory.brandParty(unitOfWork.user().organisation());
         return unitOfWork.inTransaction(() -> run.whole(() -> {
             List<FieldFault> faults = new ArrayList<>();
@@ -109,11 +109,11 @@ public class LotService {
     }
 
     List<Checked> preview(List<Typed> rows, Consumer<FieldFault> faults) {
-        List<FieldSet> fields = fields();
+        List<PackFieldSet> fields = fields();
         return unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), () -> checkAll(rows, fields, faults));
     }
 
-    private List<Checked> checkAll(List<Typed> rows, List<FieldSet> fields, Consumer<FieldFault> faults) {
+    private List<Checked> checkAll(List<Typed> rows, List<PackFieldSet> fields, Consumer<FieldFault> faults) {
         Map<String, Integer> lines = new HashMap<>();
         List<Checked> all = new ArrayList<>();
         for (Typed row : rows) {
@@ -128,7 +128,7 @@ public class LotService {
         return all;
     }
 
-    private Optional<Checked> check(Typed row, List<FieldSet> fields, Consumer<FieldFault> faults) {
+    private Optional<Checked> check(Typed row, List<PackFieldSet> fields, Consumer<FieldFault> faults) {
         LotForm form = row.form();
         String named = Gtin.read(form.product()).map(Gtin::value).orElse(AsciiColumn.searchValue(form.product()));
         List<String> products = productRepository.idsByGtinOrId(named);
@@ -149,7 +149,7 @@ public class LotService {
                 products.getFirst(),
                 form.lot(),
                 known,
-                form.over(known.map(ProductionLot::days).orElse(LotDays.NONE), faults),
+                form.over(known.map(ProductionLot::days).orElse(LotDates.NONE), faults),
                 form.attributesOver(known.map(ProductionLot::attributes).orElse(Map.of()), fields, faults)));
     }
 

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.lot;
 
+import com.jitrace.app.text.NumberParser;
 import com.jitrace.app.text.SpellingNormaliser;
-import com.jitrace.app.text.WrittenNumber;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Comparator;
@@ -37,7 +37,7 @@ public enum MaterialUnit {
     /** The count of an amount like "35.5" or "0,25 kg"; empty if it is unreadable, too fine, in a unit of another kind, or has two meanings. */
     public Optional<Long> read(String typed) {
         String text = SpellingNormaliser.plain(typed).toLowerCase(Locale.ROOT);
-        List<BigDecimal> meanings = WrittenNumber.converted(text, symbol).stream()
+        List<BigDecimal> meanings = NumberParser.converted(text, symbol).stream()
                 .map(BigDecimal::stripTrailingZeros)
                 .toList();
         return meanings.stream()
@@ -50,7 +50,7 @@ public enum MaterialUnit {
     /** For an amount like "1,500" or "25.000 g", whose sign may also group thousands. */
     private boolean hasDecimalPoint(String text) {
         MaterialUnit written = Stream.of(values())
-                .filter(unit -> !WrittenNumber.meanings(text, unit.symbol).isEmpty())
+                .filter(unit -> !NumberParser.meanings(text, unit.symbol).isEmpty())
                 .min(Comparator.comparing(unit -> unit != this))
                 .orElse(KILOGRAM);
         return text.contains(".") && !(SMALL.contains(written) && text.matches(".*\\.[0-9]{2}0.*"));
@@ -61,7 +61,7 @@ public enum MaterialUnit {
         if (!SpellingNormaliser.plain(typed).endsWith("%")) {
             return typed.isBlank() ? Optional.of(0L) : read(typed);
         }
-        return WrittenNumber.meanings(typed, "%").stream()
+        return NumberParser.meanings(typed, "%").stream()
                 .findFirst()
                 .filter(share -> share.signum() >= 0)
                 .map(share -> share.movePointLeft(2)

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.lot;
 
-import com.jitrace.app.sync.document.StoredValues;
+import com.jitrace.app.sync.document.CanonicalValueJson;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
@@ -44,23 +44,23 @@ public class ProductionLot {
         return label;
     }
 
-    public LotDays days() {
-        return LotDays.of(madeOn, expiresOn, bestBefore);
+    public LotDates days() {
+        return LotDates.of(madeOn, expiresOn, bestBefore);
     }
 
-    void date(LotDays days) {
-        madeOn = LotDays.text(days.made());
-        expiresOn = LotDays.text(days.expires());
-        bestBefore = LotDays.text(days.bestBefore());
+    void date(LotDates days) {
+        madeOn = LotDates.text(days.made());
+        expiresOn = LotDates.text(days.expires());
+        bestBefore = LotDates.text(days.bestBefore());
     }
 
     /** By {@code pack.attribute}. */
     public Map<String, String> attributes() {
-        return StoredValues.read(attributes);
+        return CanonicalValueJson.read(attributes);
     }
 
     void describe(Map<String, String> values) {
-        attributes = StoredValues.json(values).toString();
+        attributes = CanonicalValueJson.json(values).toString();
     }
 
     public long createdAt() {

@@ -26,7 +26,7 @@ public class GoodsMarkEntity {
 
     @Column(updatable = false)
     @Enumerated(EnumType.STRING)
-    private GoodsMark mark;
+    private GoodsMarkKind mark;
 
     /** If it is about all items of a product. */
     @Column(updatable = false)

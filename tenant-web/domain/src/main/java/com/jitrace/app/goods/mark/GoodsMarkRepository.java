@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.mark;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.listing.ListQuery;
@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -65,8 +65,8 @@ public class GoodsMarkRepository {
         return Sql.of("SELECT product_id FROM goods_mark WHERE product_id > '' AND lifted_at = 0");
     }
 
-    public GoodsMark of(String ref, int index, String productId) {
-        return GoodsMark.valueOf(Sql.of(
+    public GoodsMarkKind of(String ref, int index, String productId) {
+        return GoodsMarkKind.valueOf(Sql.of(
                         "SELECT COALESCE((SELECT m.mark FROM goods_mark_item i JOIN goods_mark m ON m.id = i.mark_id WHERE i.ref = ? AND i.first_index <= ? AND i.last_index >= ? LIMIT 1), IF(? IN (?), 'TESTER', 'NONE'))",
                         ref,
                         index,
@@ -78,16 +78,16 @@ public class GoodsMarkRepository {
     }
 
     /** The lost and stolen items by batch. */
-    public Map<String, List<Run.Span>> newestLostRanges(int rangesMax) {
+    public Map<String, List<ItemStateRun.Span>> newestLostRanges(int rangesMax) {
         return Sql.of("? ORDER BY m.id DESC LIMIT ?", lostItems(), rangesMax)
                 .list(
                         session,
-                        row -> new Pieces.Stretch(
+                        row -> new ItemSet.Stretch(
                                 row.getString("ref"),
-                                new Run.Span(row.getInt("first_index"), row.getInt("last_index"))))
+                                new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index"))))
                 .stream()
                 .collect(Collectors.groupingBy(
-                        Pieces.Stretch::ref, Collectors.mapping(Pieces.Stretch::span, Collectors.toList())));
+                        ItemSet.Stretch::ref, Collectors.mapping(ItemSet.Stretch::span, Collectors.toList())));
     }
 
     /** The losses of which some items are not found yet. */
@@ -104,7 +104,7 @@ public class GoodsMarkRepository {
     }
 
     /** Stores a new statement about items that have no mark, and returns its id. */
-    public long add(MarkedGoods marked, Pieces items) {
+    public long add(MarkedGoods marked, ItemSet items) {
         GoodsMarkEntity mark = new GoodsMarkEntity(marked);
         session.persist(mark);
         insert(mark.getId(), items);
@@ -112,10 +112,10 @@ public class GoodsMarkRepository {
     }
 
     /** Takes their marks from these items, and returns how many had one. */
-    int remove(Pieces items, long now) {
+    int remove(ItemSet items, long now) {
         int removed = 0;
         for (String ref : new TreeSet<>(items.refs())) {
-            Map<Long, List<Pieces.Stretch>> byMark = Sql.of(
+            Map<Long, List<ItemSet.Stretch>> byMark = Sql.of(
                             "SELECT first_index, last_index, mark_id FROM goods_mark_item WHERE ref = ? FOR UPDATE",
                             ref)
                     .list(session, MarkedRange.class)
@@ -123,11 +123,12 @@ public class GoodsMarkRepository {
                     .collect(Collectors.groupingBy(
                             MarkedRange::markId,
                             Collectors.mapping(
-                                    row -> new Pieces.Stretch(ref, new Run.Span(row.firstIndex(), row.lastIndex())),
+                                    row -> new ItemSet.Stretch(
+                                            ref, new ItemStateRun.Span(row.firstIndex(), row.lastIndex())),
                                     Collectors.toList())));
             Sql.of("DELETE FROM goods_mark_item WHERE ref = ?", ref).execute(session);
-            for (Map.Entry<Long, List<Pieces.Stretch>> mark : byMark.entrySet()) {
-                Pieces marked = Pieces.of(mark.getValue());
+            for (Map.Entry<Long, List<ItemSet.Stretch>> mark : byMark.entrySet()) {
+                ItemSet marked = ItemSet.of(mark.getValue());
                 removed += marked.and(items).count();
                 insert(mark.getKey(), marked.without(items));
             }
@@ -160,7 +161,7 @@ public class GoodsMarkRepository {
         session.flush();
     }
 
-    private void insert(long id, Pieces items) {
+    private void insert(long id, ItemSet items) {
         Sql.insert(
                 session,
                 "INSERT INTO goods_mark_item (ref, first_index, last_index, mark_id)",

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.mark;
 
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -31,9 +31,9 @@ public class GoodsMarkService {
     public record Marked(Optional<Long> id, int items, int sold) implements Outcome {}
 
     /** Nothing was stored. */
-    public record NotMarked(List<Refusal> refusals) implements Outcome {
+    public record NotMarked(List<MovementRefusal> refusals) implements Outcome {
         NotMarked(String key) {
-            this(List.of(new Refusal("", key)));
+            this(List.of(new MovementRefusal("", key)));
         }
     }
 
@@ -62,10 +62,10 @@ public class GoodsMarkService {
      *
      * @param words a note for colleagues, or ""
      */
-    public Outcome mark(GoodsName goods, GoodsMark mark, String words) {
+    public Outcome mark(MarkTargetInput goods, GoodsMarkKind mark, String words) {
         if (words.length() > WORDS_CHARACTERS_MAX) {
             return new NotMarked("goods-mark.words-long");
-        } else if (mark.isLoss() && goods.kind() == GoodsName.Kind.PRODUCT) {
+        } else if (mark.isLoss() && goods.kind() == MarkTargetInput.Kind.PRODUCT) {
             return new NotMarked("goods-mark.whole-product");
         }
         MarkTargetFinder.Target target = markTargetFinder.find(goods);
@@ -73,7 +73,7 @@ public class GoodsMarkService {
             return new NotMarked(target.refusals());
         }
         return unitOfWork.inTransaction(() -> {
-            Outcome outcome = mark == GoodsMark.NONE ? lift(target) : set(target, mark, words.strip());
+            Outcome outcome = mark == GoodsMarkKind.NONE ? lift(target) : set(target, mark, words.strip());
             if (outcome instanceof Marked) {
                 publish(mark, target.title());
             }
@@ -81,9 +81,9 @@ public class GoodsMarkService {
         });
     }
 
-    private Outcome set(MarkTargetFinder.Target target, GoodsMark mark, String words) {
-        Pieces sold = mark.isLoss() ? markTargetFinder.sold(target.items()) : Pieces.NONE;
-        Pieces items = target.items().without(sold);
+    private Outcome set(MarkTargetFinder.Target target, GoodsMarkKind mark, String words) {
+        ItemSet sold = mark.isLoss() ? markTargetFinder.sold(target.items()) : ItemSet.NONE;
+        ItemSet items = target.items().without(sold);
         if (items.isEmpty() && target.productId().isEmpty()) {
             return new NotMarked(sold.isEmpty() ? "goods-mark.no-goods" : "goods-mark.all-sold");
         }
@@ -120,7 +120,7 @@ public class GoodsMarkService {
             Optional<GoodsMarkEntity> found = goodsMarkRepository.find(id);
             found.filter(GoodsMarkEntity::isInForce).ifPresent(marked -> {
                 goodsMarkRepository.lift(id, unitOfWork.now());
-                publish(GoodsMark.NONE, marked.getTitle());
+                publish(GoodsMarkKind.NONE, marked.getTitle());
             });
             return found.isPresent();
         });
@@ -133,7 +133,7 @@ public class GoodsMarkService {
                 .load(ids -> unitOfWork.inTransaction(() -> goodsMarkRepository.findInOrder(ids)));
     }
 
-    private void publish(GoodsMark mark, String title) {
+    private void publish(GoodsMarkKind mark, String title) {
         eventPublisher.publish(new GoodsMarked(unitOfWork.newId()));
         log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.GOODS_MARKED, mark + ": " + title);
     }

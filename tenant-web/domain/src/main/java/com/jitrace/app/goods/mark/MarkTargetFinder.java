@@ -4,19 +4,19 @@ import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.despatch.Despatch;
 import com.jitrace.app.goods.despatch.DespatchNumberQueries;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.ResolvedSelection;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -29,13 +29,13 @@ class MarkTargetFinder {
     private static final int TITLE_NAMES_MAX = 5;
 
     /** Items or a product; neither if there are refusals. */
-    record Target(String title, Pieces items, String productId, List<Refusal> refusals) {
-        static Target of(String title, Pieces items) {
+    record Target(String title, ItemSet items, String productId, List<MovementRefusal> refusals) {
+        static Target of(String title, ItemSet items) {
             return new Target(title, items, "", List.of());
         }
 
         static Target refused(String key) {
-            return new Target("", Pieces.NONE, "", List.of(new Refusal("", key)));
+            return new Target("", ItemSet.NONE, "", List.of(new MovementRefusal("", key)));
         }
     }
 
@@ -59,7 +59,7 @@ class MarkTargetFinder {
         this.despatchNumberQueries = despatchNumberQueries;
     }
 
-    Target find(GoodsName name) {
+    Target find(MarkTargetInput name) {
         String text = name.text();
         if (text.isEmpty()) {
             return Target.refused("goods-mark.no-goods");
@@ -74,48 +74,49 @@ class MarkTargetFinder {
             case BATCH ->
                 unitOfWork
                         .inTransaction(() -> readModelQueries.batch(AsciiColumn.searchValue(text)))
-                        .map(batch -> Target.of(batch.ref(), Pieces.of(batch.ref(), 0, batch.count() - 1)))
+                        .map(batch -> Target.of(batch.ref(), ItemSet.of(batch.ref(), 0, batch.count() - 1)))
                         .orElseGet(() -> Target.refused("goods-mark.no-batch"));
             case PRODUCT ->
                 Gtin.read(text)
                         .flatMap(gtin ->
                                 productCatalogue.withGtin(unitOfWork.user().organisation(), gtin.value()))
-                        .map(product -> new Target(product.name(), Pieces.NONE, product.id(), List.of()))
+                        .map(product -> new Target(product.name(), ItemSet.NONE, product.id(), List.of()))
                         .orElseGet(() -> Target.refused("goods-mark.no-product"));
         };
     }
 
     /** Those of the items that a buyer has by the record. */
-    Pieces sold(Pieces items) {
-        return items.and(Pieces.of(items.refs().stream()
+    ItemSet sold(ItemSet items) {
+        return items.and(ItemSet.of(items.refs().stream()
                 .flatMap(ref -> readModelQueries.runs(ref).stream()
                         .filter(run -> run.state().status().equals(ItemState.SOLD))
-                        .map(run -> new Pieces.Stretch(ref, new Run.Span(run.first(), run.last()))))
+                        .map(run -> new ItemSet.Stretch(ref, new ItemStateRun.Span(run.first(), run.last()))))
                 .toList()));
     }
 
     private static Target ofDespatch(List<Despatch> found) {
         return found.size() == 1
                 ? Target.of(
-                        found.getFirst().number(), Pieces.of(found.getFirst().shipped()))
+                        found.getFirst().number(), ItemSet.of(found.getFirst().shipped()))
                 : Target.refused(found.isEmpty() ? "goods-mark.no-despatch" : "goods-mark.several-despatches");
     }
 
     private Target ofLabels(List<String> lines) {
-        List<Selection.Range> numbered = lines.stream()
-                .flatMap(line -> ItemNumbers.read(line).stream())
-                .map(items -> new Selection.Range(items.ref(), items.first(), items.last()))
+        List<GoodsSelection.Range> numbered = lines.stream()
+                .flatMap(line -> ItemNumberRange.read(line).stream())
+                .map(items -> new GoodsSelection.Range(items.ref(), items.first(), items.last()))
                 .toList();
-        Selection.Codes labels = Selection.Codes.of(
-                lines.stream().filter(line -> ItemNumbers.read(line).isEmpty()).collect(Collectors.joining("\n")));
-        List<ResolvedSelection> found = Stream.<Selection>concat(
-                        Stream.of(new Selection.OfRanges(numbered)).filter(any -> !numbered.isEmpty()),
+        GoodsSelection.Codes labels = GoodsSelection.Codes.of(lines.stream()
+                .filter(line -> ItemNumberRange.read(line).isEmpty())
+                .collect(Collectors.joining("\n")));
+        List<ResolvedSelection> found = Stream.<GoodsSelection>concat(
+                        Stream.of(new GoodsSelection.OfRanges(numbered)).filter(any -> !numbered.isEmpty()),
                         Stream.of(labels).filter(any -> !labels.typed().isEmpty()))
                 .map(selection -> selections.asItems(unitOfWork.user().organisation(), selection))
                 .toList();
-        Pieces items = BrandShare.looseItemsOf(found.stream()
+        ItemSet items = SelectionBrandShare.looseItemsOf(found.stream()
                 .flatMap(one -> one.shares().stream())
-                .filter(BrandShare::own)
+                .filter(SelectionBrandShare::own)
                 .toList());
         return new Target(
                 title(labels, items),
@@ -125,7 +126,7 @@ class MarkTargetFinder {
     }
 
     /** Codes are secret, so items are named by their numbers. */
-    private static String title(Selection.Codes labels, Pieces items) {
+    private static String title(GoodsSelection.Codes labels, ItemSet items) {
         List<String> units = labels.typed().stream()
                 .flatMap(label -> Sscc.read(label).stream())
                 .map(Sscc::value)

@@ -10,7 +10,7 @@ package com.jitrace.app.goods.mark;
  */
 public record MarkedGoods(
         long id,
-        GoodsMark mark,
+        GoodsMarkKind mark,
         String productId,
         String title,
         String words,

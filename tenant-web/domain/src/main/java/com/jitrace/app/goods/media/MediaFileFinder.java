@@ -67,7 +67,7 @@ public class MediaFileFinder {
                 part -> databases.inTransaction(
                         organisation,
                         () -> mediaFileQueries
-                                .findMediaPart(new MediaPart.Id(file.hash(), part))
+                                .findMediaPart(new MediaFileChunk.Id(file.hash(), part))
                                 .orElseThrow(() -> new IllegalStateException(
                                         "part " + part + " of a file is missing: " + file.hash()))
                                 .content()));

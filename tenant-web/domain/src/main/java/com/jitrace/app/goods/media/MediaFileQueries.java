@@ -49,8 +49,8 @@ public class MediaFileQueries {
                 .list();
     }
 
-    Optional<MediaPart> findMediaPart(MediaPart.Id id) {
-        return Optional.ofNullable(session.find(MediaPart.class, id));
+    Optional<MediaFileChunk> findMediaPart(MediaFileChunk.Id id) {
+        return Optional.ofNullable(session.find(MediaFileChunk.class, id));
     }
 
     public List<String> hashes() {

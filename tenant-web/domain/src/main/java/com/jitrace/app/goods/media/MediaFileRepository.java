@@ -38,7 +38,7 @@ class MediaFileRepository {
 
     /** Stores the file; false when there is not enough space. The same file twice is stored once. Waits for other transactions that add files. */
     boolean put(Item item, InputStream content, long now) {
-        MediaSpace space = mediaSpaceRepository.lock();
+        MediaStorageUsage space = mediaSpaceRepository.lock();
         MediaFile known = session.find(MediaFile.class, item.hash());
         if (known != null) {
             known.takenAgain(now);
@@ -52,7 +52,7 @@ class MediaFileRepository {
         session.flush();
         try {
             MediaContent.divide(content, (number, part) -> {
-                MediaPart row = new MediaPart(new MediaPart.Id(item.hash(), number), part);
+                MediaFileChunk row = new MediaFileChunk(new MediaFileChunk.Id(item.hash(), number), part);
                 session.persist(row);
                 session.flush();
                 session.detach(row);
@@ -65,7 +65,7 @@ class MediaFileRepository {
     }
 
     /** Deletes old files to which no saved record refers. */
-    private void forget(MediaSpace space, long now) {
+    private void forget(MediaStorageUsage space, long now) {
         long before = now - UNNAMED_MAX.toMillis();
         SelectionQuery<MediaFile> unused = session.createQuery(
                         "from MediaFile f where f.namedAt = 0 and f.keptAt = 0 and f.addedAt < :before",
@@ -74,7 +74,7 @@ class MediaFileRepository {
                 .setMaxResults(FORGOTTEN_AT_ONCE_MAX);
         // the lock keeps a transaction that is just now referring to one of the files from running in between
         RowLocks.lockAll(session, MediaFile.class, unused).forEach(file -> {
-            session.createMutationQuery("delete from MediaPart p where p.id.hash = :hash")
+            session.createMutationQuery("delete from MediaFileChunk p where p.id.hash = :hash")
                     .setParameter("hash", file.hash())
                     .executeUpdate();
             session.remove(file);

@@ -17,8 +17,9 @@ class MediaSpaceRepository {
         this.session = session;
     }
 
-    MediaSpace lock() {
-        return RowLocks.lock(session, MediaSpace.class, MediaSpace.ROW).orElseThrow();
+    MediaStorageUsage lock() {
+        return RowLocks.lock(session, MediaStorageUsage.class, MediaStorageUsage.ROW)
+                .orElseThrow();
     }
 
     void flush() {
@@ -26,8 +27,8 @@ class MediaSpaceRepository {
     }
 
     long usedBytes() {
-        return Optional.ofNullable(session.find(MediaSpace.class, MediaSpace.ROW))
-                .map(MediaSpace::bytes)
+        return Optional.ofNullable(session.find(MediaStorageUsage.class, MediaStorageUsage.ROW))
+                .map(MediaStorageUsage::bytes)
                 .orElse(0L);
     }
 }

@@ -7,7 +7,7 @@ import com.jitrace.app.limit.WorkSlots;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -68,18 +68,18 @@ public class MediaUploadService {
     /** Reads an upload completely and stores it, if it is a complete file of a {@link MediaKind}. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER})
     public Taking take(InputStream upload) {
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         return SLOTS.tryWork(() -> examine(who, upload)).orElseGet(() -> new NotTaken(BUSY, 0));
     }
 
     /** The same for a PDF document or a picture, which is drawn again as a JPEG and so gets another hash. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
     public Taking takeDocument(InputStream upload) {
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         return SLOTS.tryWork(() -> examineDocument(who, upload)).orElseGet(() -> new NotTaken(BUSY, 0));
     }
 
-    private Taking examine(SignedIn who, InputStream upload) {
+    private Taking examine(SignedInUser who, InputStream upload) {
         try (UploadFile spooled = UploadFile.of(upload, MediaKind.BYTES_MAX)) {
             FileFormatCheck found = FileFormatCheck.of(spooled.file());
             return found instanceof FileFormatCheck.Whole whole
@@ -89,7 +89,7 @@ public class MediaUploadService {
     }
 
     /** The caller has a slot. */
-    Taking examineDocument(SignedIn who, InputStream upload) {
+    Taking examineDocument(SignedInUser who, InputStream upload) {
         try (UploadFile spooled = UploadFile.of(upload, MediaKind.PDF.bytesMax())) {
             if (spooled.bytes() > MediaKind.PDF.bytesMax()) {
                 return tooLarge(MediaKind.PDF);
@@ -103,7 +103,7 @@ public class MediaUploadService {
         }
     }
 
-    private Taking keepPicture(SignedIn who, UploadFile spooled) {
+    private Taking keepPicture(SignedInUser who, UploadFile spooled) {
         if (spooled.bytes() > MediaKind.JPEG.bytesMax()) {
             return tooLarge(MediaKind.JPEG);
         }
@@ -130,7 +130,7 @@ public class MediaUploadService {
         return new NotTaken(found.fault().key(), limit >> 20);
     }
 
-    private Taking keep(SignedIn who, UploadFile spooled, MediaKind kind) {
+    private Taking keep(SignedInUser who, UploadFile spooled, MediaKind kind) {
         return databases.inTransaction(who.organisation(), () -> {
             try (InputStream in = Files.newInputStream(spooled.file())) {
                 return mediaFileRepository.put(

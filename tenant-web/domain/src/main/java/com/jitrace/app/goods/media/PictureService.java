@@ -3,7 +3,7 @@ package com.jitrace.app.goods.media;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.merkle.Hash;
@@ -57,7 +57,7 @@ public class PictureService {
     /** Stores an uploaded picture. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public Taking take(byte[] upload) {
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         Optional<ReencodedPicture> redrawn = ReencodedPicture.of(upload);
         if (redrawn.isEmpty()) {
             return new NotTaken();
@@ -66,7 +66,7 @@ public class PictureService {
         SmallPicture small =
                 new SmallPicture(hash, ReencodedPicture.small(redrawn.get().jpeg()));
         return databases.inTransaction(who.organisation(), () -> {
-            MediaSpace space = mediaSpaceRepository.lock();
+            MediaStorageUsage space = mediaSpaceRepository.lock();
             if (pictureRepository.find(hash).isEmpty()) {
                 if (!space.addPicture(redrawn.get().jpeg().length)) {
                     return new NoSpace();

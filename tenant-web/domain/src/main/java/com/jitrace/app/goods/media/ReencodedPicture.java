@@ -74,7 +74,7 @@ record ReencodedPicture(byte[] jpeg, int width, int height) {
     static long pixelsToDecode(byte[] upload) {
         Optional<Format> format = format(upload);
         try {
-            long pixels = format.isEmpty() ? 0 : SampledPicture.pixels(upload, reader(format.get()));
+            long pixels = format.isEmpty() ? 0 : SubsampledPictureDecoder.pixels(upload, reader(format.get()));
             return pixels > 0 && pixels <= PIXELS_MAX ? pixels : 0;
         } catch (IOException | RuntimeException damaged) {
             return 0;
@@ -97,7 +97,7 @@ record ReencodedPicture(byte[] jpeg, int width, int height) {
     private static Optional<ReencodedPicture> redraw(
             byte[] upload, Format format, Optional<JpegHeader> header, long pixelsMax) {
         try {
-            return SampledPicture.read(upload, reader(format), pixelsMax, decoded -> {
+            return SubsampledPictureDecoder.read(upload, reader(format), pixelsMax, decoded -> {
                 // turned when it is small, because turning makes a copy
                 BufferedImage small = scaled(decoded, SIDE_PIXELS_MAX);
                 BufferedImage flat = flat(header.map(known -> known.turn(small)).orElse(small));

@@ -3,17 +3,17 @@ package com.jitrace.app.goods.movement;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.custody.WholeUnitFinder;
 import com.jitrace.app.goods.despatch.DespatchRecorder;
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.movement.step.LabelledRelease;
-import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.movement.step.LabelLotDateReader;
 import com.jitrace.app.goods.outcome.BlockedGoods;
-import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -56,7 +56,7 @@ class ActionValidator {
     void check(MovementDraft draft, StepRound round) {
         Map<String, Boolean> openWays = new HashMap<>();
         for (PlannedStep one : round.accepted()) {
-            List<Refusal> refusals = switch (one.action()) {
+            List<MovementRefusal> refusals = switch (one.action()) {
                 case Action.Release release ->
                     ofRelease(draft, one, release).stream().toList();
                 case Action.Ship ship -> ofShipment(draft, one, ship, openWays);
@@ -71,16 +71,16 @@ class ActionValidator {
         laterReturnValidator.refuseOlderSales(draft.self, round);
     }
 
-    private Optional<Refusal> ofRelease(MovementDraft draft, PlannedStep one, Action.Release release) {
+    private Optional<MovementRefusal> ofRelease(MovementDraft draft, PlannedStep one, Action.Release release) {
         if (release.lot().isEmpty()) {
             return release.days()
                     .expires()
                     .or(release.days()::bestBefore)
-                    .map(day -> new Refusal("", "capture.expiry-needs-lot"));
+                    .map(day -> new MovementRefusal("", "capture.expiry-needs-lot"));
         }
         String lot = release.lot().get();
         String key = MovementDraft.lotKey(one.products(), lot);
-        LotDays known = draft.lotDays.computeIfAbsent(
+        LotDates known = draft.lotDays.computeIfAbsent(
                 key,
                 first -> databases
                         .readOnly(
@@ -88,36 +88,36 @@ class ActionValidator {
                                 () -> lotRepository.find(
                                         one.products().iterator().next(), lot))
                         .map(ProductionLot::days)
-                        .orElse(LotDays.NONE));
-        LotDays all = known.or(release.days());
-        Optional<Refusal> refusal = LabelledRelease.contradiction(lot, known, release.days())
-                .or(() -> all.made().filter(all::isExpiredOn).map(made -> new Refusal("", "lots.order")));
+                        .orElse(LotDates.NONE));
+        LotDates all = known.or(release.days());
+        Optional<MovementRefusal> refusal = LabelLotDateReader.contradiction(lot, known, release.days())
+                .or(() -> all.made().filter(all::isExpiredOn).map(made -> new MovementRefusal("", "lots.order")));
         draft.lotDays.put(key, refusal.isEmpty() ? all : known);
         return refusal;
     }
 
-    private List<Refusal> ofShipment(
+    private List<MovementRefusal> ofShipment(
             MovementDraft draft, PlannedStep one, Action.Ship ship, Map<String, Boolean> openWays) {
         List<String> torn = ship.partialCase() == ShipGoods.PartialCase.ASK
                 ? new WholeUnitFinder(draft.goods, Act.SHIP, one.goods).opened()
                 : List.of();
         if (!torn.isEmpty()) {
             return torn.stream()
-                    .map(unit -> BlockedGoods.of(BlockReason.TORN, NamedGoods.unit(unit), "")
+                    .map(unit -> BlockedGoods.of(MovementBlockReason.TORN, ItemRangeOrUnit.unit(unit), "")
                             .refusal())
                     .toList();
         }
         boolean allowed = one.goods.stream()
-                .map(BrandShare::party)
+                .map(SelectionBrandShare::party)
                 .allMatch(from -> openWays.computeIfAbsent(
                         from.id() + ship.to(), first -> partnerLookup.mayShip(from, ship.to())));
         return allowed
                 ? DespatchRecorder.refusals(ship.advice())
-                : List.of(new Refusal("", "partners.not-for-shipping"));
+                : List.of(new MovementRefusal("", "partners.not-for-shipping"));
     }
 
     /** The brand's GTIN on a carton is the same on each. */
-    private Optional<Refusal> ofBarcode(PlannedStep one, Action.Pack pack) {
+    private Optional<MovementRefusal> ofBarcode(PlannedStep one, Action.Pack pack) {
         return pack.label()
                 .map(UnitNumber::value)
                 .filter(number -> Gtin.read(number)
@@ -126,17 +126,17 @@ class ActionValidator {
                                         organisationDirectory.find(share.party().tenant()).stream())
                                 .anyMatch(brand -> gtin.isUnder(brand.prefixes())))
                         .isPresent())
-                .map(number -> new Refusal(number, "capture.sscc-is-gtin"));
+                .map(number -> new MovementRefusal(number, "capture.sscc-is-gtin"));
     }
 
     /** A number can be used again after a year, or when its unit is empty. */
-    private static Optional<Refusal> ofPacking(MovementDraft draft, Action.Pack pack) {
+    private static Optional<MovementRefusal> ofPacking(MovementDraft draft, Action.Pack pack) {
         return pack.label()
                 .map(UnitNumber::value)
                 .filter(number -> pack.target() == Action.Pack.Target.NEW && draft.recentNumbers.contains(number))
                 .filter(number -> !draft.goods
                         .contents(draft.unitId(number).orElseThrow())
                         .isEmpty())
-                .map(number -> new Refusal(number, "capture.sscc-in-use"));
+                .map(number -> new MovementRefusal(number, "capture.sscc-in-use"));
     }
 }

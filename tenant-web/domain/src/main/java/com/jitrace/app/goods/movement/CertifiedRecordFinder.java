@@ -2,8 +2,8 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedBatch;
-import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -66,19 +66,19 @@ class CertifiedRecordFinder {
                 }
             }
             // a gate receives and sends back in one record, and half of that must not be taken back
-            Pieces movedOn = all.stream().map(CorrectionReversal::movedOn).reduce(Pieces.NONE, Pieces::or);
+            ItemSet movedOn = all.stream().map(CorrectionReversal::movedOn).reduce(ItemSet.NONE, ItemSet::or);
             return all.stream().map(one -> one.without(movedOn)).toList();
         });
     }
 
     /** One share for each of these goods of the record; none when its party is not known. */
-    List<BrandShare> shares(OrganisationId self, Outbox.Certified certified, List<Goods> named) {
+    List<SelectionBrandShare> shares(OrganisationId self, Outbox.Certified certified, List<Goods> named) {
         return organisationDirectory.partyById(certified.partyId()).stream()
                 .flatMap(party -> named.stream().map(goods -> share(self, party, goods)))
                 .toList();
     }
 
-    private BrandShare share(OrganisationId self, Party party, Goods goods) {
+    private SelectionBrandShare share(OrganisationId self, Party party, Goods goods) {
         Set<String> refs = goods instanceof Goods.Loose loose
                 ? loose.items().stream().map(BatchItems::batch).collect(Collectors.toSet())
                 : databases.inTransaction(
@@ -92,6 +92,6 @@ class CertifiedRecordFinder {
                 .map(IssuedBatch::productId)
                 .collect(Collectors.toSet());
         int count = goods instanceof Goods.Loose ? (int) goods.touches() : 0;
-        return new BrandShare(party, party.tenant().equals(self), goods, products, count);
+        return new SelectionBrandShare(party, party.tenant().equals(self), goods, products, count);
     }
 }

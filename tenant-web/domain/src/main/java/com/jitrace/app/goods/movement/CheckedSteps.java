@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.extension.PackFinding;
-import com.jitrace.app.goods.expected.ItemLists;
+import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.movement.step.Step;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import java.util.Collections;
 import java.util.List;
@@ -20,8 +20,8 @@ public final class CheckedSteps {
      * @param ofTarget whether the first refusal is about the unit to pack or unpack
      * @param follows whether an earlier step of the list has any of its items
      */
-    public record RefusedStep(Step step, List<Refusal> refusals, boolean ofTarget, boolean follows) {
-        public Refusal refusal() {
+    public record RefusedStep(Step step, List<MovementRefusal> refusals, boolean ofTarget, boolean follows) {
+        public MovementRefusal refusal() {
             return refusals.getFirst();
         }
     }
@@ -57,7 +57,7 @@ public final class CheckedSteps {
                 .toList();
         this.entries = entries;
         this.openedUnits = openedUnits;
-        this.items = ItemLists.count(ItemLists.joined(good.stream().flatMap(one -> one.items().stream())));
+        this.items = ItemListJoiner.count(ItemListJoiner.joined(good.stream().flatMap(one -> one.items().stream())));
         StepRound.grouped(good.stream().filter(one -> !one.findings.isEmpty()).toList(), one -> one.step.row())
                 .forEach((row, ofRow) -> findingsByRow.put(
                         row, MovementRuling.gravest(ofRow.stream().flatMap(one -> one.findings.stream()))));

@@ -1,16 +1,16 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.movement.command.CorrectGoods;
-import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.EventRecorder;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.ResolvedSelection;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -62,7 +62,7 @@ class CorrectionPlanner {
         this.unitRepository = unitRepository;
     }
 
-    MovementPlan correct(SignedIn who, long submission, Optional<PlaceInput> where) {
+    MovementPlan correct(SignedInUser who, long submission, Optional<PlaceInput> where) {
         OrganisationId self = who.organisation();
         Optional<Outbox.Certified> found = certifiedRecordFinder.find(self, submission);
         if (found.isEmpty()) {
@@ -72,7 +72,7 @@ class CorrectionPlanner {
         List<CorrectionReversal> reversals = certifiedRecordFinder.reversals(self, certified);
         List<Goods> goods =
                 reversals.stream().flatMap(one -> one.goods().stream()).toList();
-        List<BrandShare> shares = certifiedRecordFinder.shares(self, certified, goods);
+        List<SelectionBrandShare> shares = certifiedRecordFinder.shares(self, certified, goods);
         if (shares.isEmpty()) {
             return MovementPlan.refused(
                     "", reversals.isEmpty() || !goods.isEmpty() ? "capture.not-correctable" : "capture.moved-on");
@@ -80,7 +80,7 @@ class CorrectionPlanner {
         return plan(who, reversals, shares, where);
     }
 
-    MovementPlan correct(SignedIn who, CorrectGoods command) {
+    MovementPlan correct(SignedInUser who, CorrectGoods command) {
         OrganisationId self = who.organisation();
         ResolvedSelection named = resolver.asItems(self, command.goods());
         if (!named.refusals().isEmpty()) {
@@ -93,8 +93,8 @@ class CorrectionPlanner {
             return MovementPlan.refused("", "capture.one-brand");
         }
         String party = named.shares().getFirst().party().id();
-        LastSteps last =
-                unitOfWork.readDatabaseOf(self, () -> movementQueries.lastSteps(BrandShare.itemsOf(named.shares())));
+        LastSteps last = unitOfWork.readDatabaseOf(
+                self, () -> movementQueries.lastSteps(SelectionBrandShare.itemsOf(named.shares())));
         if (!last.allAre(step -> step.author().equals(party))) {
             return MovementPlan.refused("", "capture.moved-on");
         } else if (!last.allAre(isMeant(self, command))) {
@@ -121,11 +121,14 @@ class CorrectionPlanner {
     }
 
     private MovementPlan plan(
-            SignedIn who, List<CorrectionReversal> reversals, List<BrandShare> shares, Optional<PlaceInput> where) {
+            SignedInUser who,
+            List<CorrectionReversal> reversals,
+            List<SelectionBrandShare> shares,
+            Optional<PlaceInput> where) {
         Goods first = shares.getFirst().goods();
-        List<Refusal> refusals = rules.firstRefusals(
+        List<MovementRefusal> refusals = rules.firstRefusals(
                 who.organisation(), Movement.of(Movement.Procedure.CORRECTION, Act.CORRECT, where, shares));
-        BrandShare all = BrandShare.together(first, shares)
+        SelectionBrandShare all = SelectionBrandShare.together(first, shares)
                 .of(
                         first,
                         reversals.stream().mapToInt(CorrectionReversal::items).sum());
@@ -145,9 +148,13 @@ class CorrectionPlanner {
                 .toList();
     }
 
-    private static List<NamedGoods> movedOn(List<CorrectionReversal> reversals) {
-        return reversals.stream().map(CorrectionReversal::movedOn).reduce(Pieces.NONE, Pieces::or).stretches().stream()
-                .map(some -> NamedGoods.items(
+    private static List<ItemRangeOrUnit> movedOn(List<CorrectionReversal> reversals) {
+        return reversals.stream()
+                .map(CorrectionReversal::movedOn)
+                .reduce(ItemSet.NONE, ItemSet::or)
+                .stretches()
+                .stream()
+                .map(some -> ItemRangeOrUnit.items(
                         some.ref(), some.span().first(), some.span().last()))
                 .toList();
     }

@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.EntryName;
 import com.jitrace.chain.entry.Goods;
@@ -20,12 +20,12 @@ import java.util.stream.Collectors;
  * @param pieces the items in these goods
  * @param movedOn the items for which the correction would be a mere remark
  */
-record CorrectionReversal(EntryName entry, Optional<Goods> goods, Pieces pieces, Pieces movedOn) {
+record CorrectionReversal(EntryName entry, Optional<Goods> goods, ItemSet pieces, ItemSet movedOn) {
     static CorrectionReversal of(
             UnitRepository unitRepository, ReadModelQueries readModelQueries, EntryName entry, Goods named) {
         List<ItemEvent> steps = readModelQueries.stepsOf(entry.toString());
-        Pieces all = Pieces.of(steps.stream()
-                .map(step -> new Pieces.Stretch(step.ref(), span(step)))
+        ItemSet all = ItemSet.of(steps.stream()
+                .map(step -> new ItemSet.Stretch(step.ref(), span(step)))
                 .toList());
         if (named instanceof Goods.OfUnit unit) {
             boolean moved = !steps.isEmpty()
@@ -34,19 +34,19 @@ record CorrectionReversal(EntryName entry, Optional<Goods> goods, Pieces pieces,
                             .filter(known -> known.lastLeaf() > steps.getFirst().leafIndex())
                             .isPresent();
             return moved
-                    ? new CorrectionReversal(entry, Optional.empty(), Pieces.NONE, all)
-                    : new CorrectionReversal(entry, Optional.of(named), all, Pieces.NONE);
+                    ? new CorrectionReversal(entry, Optional.empty(), ItemSet.NONE, all)
+                    : new CorrectionReversal(entry, Optional.of(named), all, ItemSet.NONE);
         }
         // the steps of one entry share their place in the log, so one look at each batch is enough
         Map<String, ItemEvent> byBatch =
                 steps.stream().collect(Collectors.toMap(ItemEvent::ref, step -> step, (one, other) -> one));
-        Pieces movedOn = Pieces.of(byBatch.values().stream()
+        ItemSet movedOn = ItemSet.of(byBatch.values().stream()
                         .flatMap(step -> readModelQueries.touchedSince(step, Long.MAX_VALUE).stream()
-                                .map(span -> new Pieces.Stretch(step.ref(), span)))
+                                .map(span -> new ItemSet.Stretch(step.ref(), span)))
                         .toList())
                 .and(all);
         return new CorrectionReversal(
-                        entry, Optional.of(named), Pieces.ofItems(((Goods.Loose) named).items()), Pieces.NONE)
+                        entry, Optional.of(named), ItemSet.ofItems(((Goods.Loose) named).items()), ItemSet.NONE)
                 .without(movedOn);
     }
 
@@ -55,20 +55,20 @@ record CorrectionReversal(EntryName entry, Optional<Goods> goods, Pieces pieces,
     }
 
     /** Leaves these items out; a unit is left out as a whole. */
-    CorrectionReversal without(Pieces others) {
-        Pieces out = pieces.and(others);
-        Pieces left = pieces.without(others);
+    CorrectionReversal without(ItemSet others) {
+        ItemSet out = pieces.and(others);
+        ItemSet left = pieces.without(others);
         if (out.isEmpty()) {
             return this;
         } else if (left.isEmpty() || goods.orElseThrow() instanceof Goods.OfUnit) {
-            return new CorrectionReversal(entry, Optional.empty(), Pieces.NONE, movedOn.or(pieces));
+            return new CorrectionReversal(entry, Optional.empty(), ItemSet.NONE, movedOn.or(pieces));
         }
         boolean fits = left.stretches().size() <= Limits.ENTRY_RANGES_MAX;
         return new CorrectionReversal(
                 entry, fits ? Optional.of(new Goods.Loose(left.items())) : goods, left, movedOn.or(out));
     }
 
-    private static Run.Span span(ItemEvent step) {
-        return new Run.Span(step.first(), step.last());
+    private static ItemStateRun.Span span(ItemEvent step) {
+        return new ItemStateRun.Span(step.first(), step.last());
     }
 }

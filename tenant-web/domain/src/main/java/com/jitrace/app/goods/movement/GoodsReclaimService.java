@@ -1,12 +1,12 @@
 package com.jitrace.app.goods.movement;
 
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.EventRecorder;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -57,15 +57,16 @@ public class GoodsReclaimService {
 
     /** @param to the brand's own party, or a partner that the caller has checked */
     public RecordingResult reclaim(Set<String> partners, String to) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         Party brand = organisationDirectory.ownParty(who.organisation()).orElseThrow();
-        Map<String, List<BrandShare>> stock = unitOfWork.inTransaction(
+        Map<String, List<SelectionBrandShare>> stock = unitOfWork.inTransaction(
                 () -> new PartnerStock(movementQueries, batchQueries, unitRepository, brand, partners).shares());
         if (stock.isEmpty()) {
             return new RecordingResult.Waiting(List.of(), 0);
         }
-        List<BrandShare> all = stock.values().stream().flatMap(List::stream).toList();
-        List<Refusal> refusals = rules.firstRefusals(
+        List<SelectionBrandShare> all =
+                stock.values().stream().flatMap(List::stream).toList();
+        List<MovementRefusal> refusals = rules.firstRefusals(
                 who.organisation(),
                 Movement.of(Movement.Procedure.BRAND_ORDER, Act.SHIP, Optional.empty(), all)
                         .to(to));

@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.expected.ItemLists;
+import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.expected.ItemMap;
 import com.jitrace.app.goods.movement.step.EventTime;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
@@ -36,18 +36,18 @@ record LastSteps(List<ItemMap.Part<Optional<ItemEvent>>> parts) {
                         parts, part -> part.value().orElseThrow().entry())
                 .values()) {
             ItemEvent step = ofEntry.getFirst().value().orElseThrow();
-            List<BatchItems> items = ItemLists.joined(ofEntry.stream().map(ItemMap.Part::items));
+            List<BatchItems> items = ItemListJoiner.joined(ofEntry.stream().map(ItemMap.Part::items));
             EntryName entry = EntryName.parse(step.entry());
             if (step.viaUnit().isEmpty()) {
-                ItemLists.portions(items)
+                ItemListJoiner.portions(items)
                         .forEach(some -> all.add(new CorrectionReversal(
-                                entry, Optional.of(new Goods.Loose(some)), Pieces.ofItems(some), Pieces.NONE)));
+                                entry, Optional.of(new Goods.Loose(some)), ItemSet.ofItems(some), ItemSet.NONE)));
             } else if (unitRepository.contents(step.viaUnit()).stream()
                             .mapToInt(row -> row.run().count())
                             .sum()
-                    == ItemLists.count(items)) {
+                    == ItemListJoiner.count(items)) {
                 all.add(new CorrectionReversal(
-                        entry, Optional.of(Goods.unit(step.viaUnit())), Pieces.ofItems(items), Pieces.NONE));
+                        entry, Optional.of(Goods.unit(step.viaUnit())), ItemSet.ofItems(items), ItemSet.NONE));
             } else {
                 return Optional.empty();
             }

@@ -1,15 +1,15 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.movement.command.NameLot;
-import com.jitrace.app.goods.movement.step.LabelledRelease;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.movement.command.NameLotCommand;
+import com.jitrace.app.goods.movement.step.LabelLotDateReader;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.EventRecorder;
-import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.ResolvedSelection;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.release.UnnamedLotQueries;
 import com.jitrace.chain.entry.Act;
@@ -45,7 +45,7 @@ class LaterLotPlanner {
         this.unnamedLotQueries = unnamedLotQueries;
     }
 
-    MovementPlan plan(SignedIn who, NameLot command) {
+    MovementPlan plan(SignedInUser who, NameLotCommand command) {
         ResolvedSelection goods = resolver.asItems(who.organisation(), command.goods());
         List<String> products = goods.shares().stream()
                 .flatMap(share -> share.products().stream())
@@ -53,7 +53,7 @@ class LaterLotPlanner {
                 .toList();
         if (!goods.refusals().isEmpty()) {
             return new MovementPlan.Refused(goods.refusals());
-        } else if (!goods.shares().stream().allMatch(BrandShare::own)) {
+        } else if (!goods.shares().stream().allMatch(SelectionBrandShare::own)) {
             return MovementPlan.refused("", "capture.only-brand");
         } else if (!LotRepository.isLabel(command.lot()) || products.size() != 1) {
             return MovementPlan.refused(
@@ -61,11 +61,12 @@ class LaterLotPlanner {
         } else if (wouldLoseDates(who, goods, products.getFirst(), command.lot())) {
             return MovementPlan.refused(command.lot(), "capture.lot-lost");
         }
-        Optional<Refusal> otherDays = unitOfWork.readDatabaseOf(
+        Optional<MovementRefusal> otherDays = unitOfWork.readDatabaseOf(
                 who.organisation(),
                 () -> lotRepository
                         .find(products.getFirst(), command.lot())
-                        .flatMap(known -> LabelledRelease.contradiction(known.label(), known.days(), command.days())));
+                        .flatMap(known ->
+                                LabelLotDateReader.contradiction(known.label(), known.days(), command.days())));
         if (otherDays.isPresent()) {
             return new MovementPlan.Refused(List.of(otherDays.get()));
         }
@@ -84,14 +85,15 @@ class LaterLotPlanner {
     }
 
     /** A restore has lost a lot's dates with its name, and a new lot without dates would turn expired items green. */
-    private boolean wouldLoseDates(SignedIn who, ResolvedSelection goods, String product, String lot) {
-        Pieces items = BrandShare.looseItemsOf(goods.shares());
+    private boolean wouldLoseDates(SignedInUser who, ResolvedSelection goods, String product, String lot) {
+        ItemSet items = SelectionBrandShare.looseItemsOf(goods.shares());
         return unitOfWork.readDatabaseOf(
                 who.organisation(),
                 () -> lotRepository.find(product, lot).isEmpty()
                         && unnamedLotQueries.rangesIn(items.refs()).stream()
                                 .filter(lost -> !lost.lotRecalled())
-                                .anyMatch(lost -> !items.and(Pieces.of(lost.ref(), lost.firstIndex(), lost.lastIndex()))
-                                        .isEmpty()));
+                                .anyMatch(
+                                        lost -> !items.and(ItemSet.of(lost.ref(), lost.firstIndex(), lost.lastIndex()))
+                                                .isEmpty()));
     }
 }

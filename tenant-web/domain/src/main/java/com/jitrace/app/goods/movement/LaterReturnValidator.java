@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
-import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.MovementStepQueries;
@@ -40,9 +40,9 @@ class LaterReturnValidator {
         long firstSale = timed.stream().mapToLong(one -> one.at).min().orElseThrow();
         for (MovementStepQueries.Return back :
                 databases.readOnly(self, () -> movementStepQueries.returnsCapturedAfter(refs, firstSale))) {
-            round.forEachWith(NamedGoods.items(back.ref(), back.firstIndex(), back.lastIndex()), (one, items) -> {
+            round.forEachWith(ItemRangeOrUnit.items(back.ref(), back.firstIndex(), back.lastIndex()), (one, items) -> {
                 if (timed.contains(one) && one.at < back.capturedAt()) {
-                    one.refuse(BlockedGoods.of(BlockReason.RETURNED_LATER, items, "")
+                    one.refuse(BlockedGoods.of(MovementBlockReason.RETURNED_LATER, items, "")
                             .refusal());
                 }
             });

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.chain.entry.Act;
 import java.time.LocalDate;
 import java.util.List;
@@ -20,7 +20,7 @@ public record Movement(
         Procedure procedure,
         Act act,
         Optional<PlaceInput> where,
-        List<BrandShare> shares,
+        List<SelectionBrandShare> shares,
         String addressee,
         Optional<LocalDate> day,
         StepInput input) {
@@ -47,7 +47,8 @@ public record Movement(
         shares = List.copyOf(shares);
     }
 
-    public static Movement of(Procedure procedure, Act act, Optional<PlaceInput> where, List<BrandShare> shares) {
+    public static Movement of(
+            Procedure procedure, Act act, Optional<PlaceInput> where, List<SelectionBrandShare> shares) {
         return new Movement(procedure, act, where, shares, "", Optional.empty(), StepInput.NONE);
     }
 

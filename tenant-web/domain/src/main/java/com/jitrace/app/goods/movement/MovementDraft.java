@@ -1,10 +1,10 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.expected.ExpectedGoods;
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.StepDocument;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ final class MovementDraft {
     final Map<String, String> repacked = new HashMap<>();
 
     /** The stored and stated days of lots, by {@link #lotKey}. */
-    final Map<String, LotDays> lotDays = new HashMap<>();
+    final Map<String, LotDates> lotDays = new HashMap<>();
 
     /** Whether a refusal may come from a read model that lags behind the chain. */
     boolean mayBeOutdated;
@@ -92,7 +92,7 @@ final class MovementDraft {
         for (PlannedStep one : accepted) {
             Action action = one.lot()
                     .<Action>map(lot ->
-                            Action.Release.of(lot, lotDays.getOrDefault(lotKey(one.products(), lot), LotDays.NONE)))
+                            Action.Release.of(lot, lotDays.getOrDefault(lotKey(one.products(), lot), LotDates.NONE)))
                     .orElse(one.action());
             StepDocument plain = new StepDocument(action.act().written(), Map.of());
             StepRound.grouped(
@@ -100,7 +100,7 @@ final class MovementDraft {
                                     .toList(),
                             share -> share.party().tenant())
                     .forEach((brand, shares) -> earlier.add(
-                            BrandShare.itemsOf(shares),
+                            SelectionBrandShare.itemsOf(shares),
                             new EarlierSteps.Done(
                                     action, one.step.where(), one.at, one.documents.getOrDefault(brand, plain))));
         }

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.movement;
 
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -13,7 +13,7 @@ sealed interface MovementPlan {
     /** @param prepare uses something up outside the transaction, such as numbers for labels, so a dry run must not call it */
     record Deferred(Supplier<MovementPlan> prepare) implements MovementPlan {}
 
-    record Refused(List<Refusal> refusals) implements MovementPlan {}
+    record Refused(List<MovementRefusal> refusals) implements MovementPlan {}
 
     /** What the transaction does; a refused plan writes nothing. */
     default Supplier<RecordingResult> writer() {
@@ -25,10 +25,10 @@ sealed interface MovementPlan {
     }
 
     static MovementPlan refused(String subject, String code) {
-        return new Refused(List.of(new Refusal(subject, code)));
+        return new Refused(List.of(new MovementRefusal(subject, code)));
     }
 
-    static MovementPlan unless(List<Refusal> refusals, Supplier<RecordingResult> write) {
+    static MovementPlan unless(List<MovementRefusal> refusals, Supplier<RecordingResult> write) {
         return refusals.isEmpty() ? new Ready(write) : new Refused(refusals);
     }
 }

@@ -1,13 +1,12 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.code.LabelText;
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.code.ScannedLabelText;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.movement.command.CorrectGoods;
 import com.jitrace.app.goods.movement.command.CorrectRecord;
 import com.jitrace.app.goods.movement.command.FillCases;
-import com.jitrace.app.goods.movement.command.ForPartner;
 import com.jitrace.app.goods.movement.command.MovementCommand;
-import com.jitrace.app.goods.movement.command.NameLot;
+import com.jitrace.app.goods.movement.command.NameLotCommand;
 import com.jitrace.app.goods.movement.command.PackGoods;
 import com.jitrace.app.goods.movement.command.ReceiveGoods;
 import com.jitrace.app.goods.movement.command.RecordStep;
@@ -17,20 +16,21 @@ import com.jitrace.app.goods.movement.command.ReleaseRange;
 import com.jitrace.app.goods.movement.command.ReturnGoods;
 import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.command.StepForPartner;
 import com.jitrace.app.goods.movement.command.TransferGoods;
 import com.jitrace.app.goods.movement.command.UnpackGoods;
 import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.movement.step.LabelledRelease;
+import com.jitrace.app.goods.movement.step.LabelLotDateReader;
 import com.jitrace.app.goods.movement.step.Step;
-import com.jitrace.app.goods.outcome.BlockReason;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.SelectedItems;
-import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitNumber;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.Limits;
@@ -73,21 +73,21 @@ class MovementPlanner {
         this.idGenerator = idGenerator;
     }
 
-    MovementPlan plan(SignedIn who, MovementCommand command, Map<String, String> values) {
+    MovementPlan plan(SignedInUser who, MovementCommand command, Map<String, String> values) {
         return switch (command) {
             case ReleaseGoods release -> release(who, release, values);
             case ReleaseRange release ->
                 planAll(
                         who,
                         divided(release.items(), Limits.ENTRY_ITEMS_MAX)
-                                .map(some -> step(Action.Release.of("", LotDays.NONE), some, release.where(), values))
+                                .map(some -> step(Action.Release.of("", LotDates.NONE), some, release.where(), values))
                                 .toList());
             case ShipGoods ship -> planOne(who, step(ship, false, values));
             case TransferGoods transfer ->
                 planOne(who, new Step(0, new Action.Transfer(), transfer.goods(), Optional.of(transfer.to())));
             case ReceiveGoods receive -> planOne(who, step(receive, false, values));
             case SellGoods sell -> planOne(who, step(sell, false, values));
-            case ForPartner(MovementCommand step) -> planOne(who, step(step, true, values));
+            case StepForPartner(MovementCommand step) -> planOne(who, step(step, true, values));
             case ReturnGoods back -> planOne(who, step(new Action.Return(), back.goods(), back.where(), values));
             case RecordStep step ->
                 planOne(who, step(new Action.PackStep(step.step()), step.goods(), step.where(), values));
@@ -96,7 +96,7 @@ class MovementPlanner {
             case FillCases fill -> fill(who, fill);
             case UnpackGoods unpack ->
                 planOne(who, new Step(0, new Action.Unpack(unpack.unit()), unpack.contents(), unpack.where()));
-            case NameLot name -> laterLots.plan(who, name);
+            case NameLotCommand name -> laterLots.plan(who, name);
             case CorrectGoods correct -> corrections.correct(who, correct);
             case CorrectRecord correct -> corrections.correct(who, correct.submission(), correct.where());
         };
@@ -118,16 +118,17 @@ class MovementPlanner {
         };
     }
 
-    private static Step step(Action action, Selection goods, Optional<PlaceInput> where, Map<String, String> values) {
+    private static Step step(
+            Action action, GoodsSelection goods, Optional<PlaceInput> where, Map<String, String> values) {
         return new Step(0, action, goods, where, Optional.empty(), values);
     }
 
-    private MovementPlan planOne(SignedIn who, Step step) {
+    private MovementPlan planOne(SignedInUser who, Step step) {
         return planAll(who, List.of(step));
     }
 
     /** The refusals of a later act would only follow from those of the first. */
-    private MovementPlan planAll(SignedIn who, List<Step> named) {
+    private MovementPlan planAll(SignedInUser who, List<Step> named) {
         List<Step> steps = named.stream()
                 .flatMap(step -> atSiteOfItsBrand(who, step).stream())
                 .toList();
@@ -147,7 +148,7 @@ class MovementPlanner {
     }
 
     /** Empty if the step's site is one that only other brands have listed. */
-    Optional<Step> atSiteOfItsBrand(SignedIn who, Step step) {
+    Optional<Step> atSiteOfItsBrand(SignedInUser who, Step step) {
         Map<OrganisationId, PlaceInput> byBrand =
                 step.where().map(PlaceInput::byBrand).orElse(Map.of());
         if (byBrand.isEmpty()) {
@@ -167,17 +168,17 @@ class MovementPlanner {
     }
 
     /** Scanned labels can carry lots and days; each lot is then a step of its own. */
-    private MovementPlan release(SignedIn who, ReleaseGoods command, Map<String, String> values) {
+    private MovementPlan release(SignedInUser who, ReleaseGoods command, Map<String, String> values) {
         Action.Release stated = new Action.Release(command.lot(), command.days());
-        if (!(command.goods() instanceof Selection.Codes(List<String> typed))
+        if (!(command.goods() instanceof GoodsSelection.Codes(List<String> typed))
                 || typed.isEmpty()
-                || typed.size() > Selection.Codes.CODES_MAX) {
+                || typed.size() > GoodsSelection.Codes.CODES_MAX) {
             return planOne(who, step(stated, command.goods(), command.where(), values));
         }
-        List<Refusal> faults = new ArrayList<>();
+        List<MovementRefusal> faults = new ArrayList<>();
         Map<Map.Entry<Action.Release, String>, List<String>> byLot = StepRound.grouped(typed, text -> {
-            LabelText label = LabelText.of(text);
-            Action.Release release = LabelledRelease.of(stated, label, fault -> faults.add(fault.withSubject(text)));
+            ScannedLabelText label = ScannedLabelText.of(text);
+            Action.Release release = LabelLotDateReader.of(stated, label, fault -> faults.add(fault.withSubject(text)));
             return Map.entry(release, release.equals(stated) ? "" : label.gtin());
         });
         return faults.isEmpty()
@@ -186,14 +187,14 @@ class MovementPlanner {
                         byLot.entrySet().stream()
                                 .map(lot -> step(
                                         lot.getKey().getKey(),
-                                        new Selection.Codes(lot.getValue()),
+                                        new GoodsSelection.Codes(lot.getValue()),
                                         command.where(),
                                         values))
                                 .toList())
                 : new MovementPlan.Refused(faults);
     }
 
-    private MovementPlan pack(SignedIn who, List<Step> before, PackGoods command) {
+    private MovementPlan pack(SignedInUser who, List<Step> before, PackGoods command) {
         Optional<UnitNumber> label = command.sscc().flatMap(UnitNumber::read);
         if (command.sscc().isPresent() && label.isEmpty()) {
             String typed = command.sscc().get();
@@ -209,19 +210,20 @@ class MovementPlanner {
     }
 
     /** Releases the items that are not released yet, if that is the only obstacle. */
-    private MovementPlan releaseAndPack(SignedIn who, PackGoods command) {
-        List<Refusal> faults = new ArrayList<>();
+    private MovementPlan releaseAndPack(SignedInUser who, PackGoods command) {
+        List<MovementRefusal> faults = new ArrayList<>();
         List<Step> releases = new ArrayList<>(labelledReleases(who, command, faults::add));
         MovementPlan plan = faults.isEmpty() ? pack(who, releases, command) : new MovementPlan.Refused(faults);
         // an answer names only the first refusals
-        while (plan instanceof MovementPlan.Refused(List<Refusal> refusals)
-                && refusals.stream().allMatch(refusal -> refusal.code().equals(BlockReason.NOT_RELEASED.code()))) {
+        while (plan instanceof MovementPlan.Refused(List<MovementRefusal> refusals)
+                && refusals.stream()
+                        .allMatch(refusal -> refusal.code().equals(MovementBlockReason.NOT_RELEASED.code()))) {
             refusals.stream()
                     .map(refusal -> refusal.blocked().orElseThrow().goods())
                     .forEach(items -> releases.add(new Step(
                             0,
-                            Action.Release.of("", LotDays.NONE),
-                            new Selection.Range(items.ref(), items.first(), items.last()),
+                            Action.Release.of("", LotDates.NONE),
+                            new GoodsSelection.Range(items.ref(), items.first(), items.last()),
                             command.where())));
             plan = pack(who, releases, command);
         }
@@ -229,25 +231,25 @@ class MovementPlanner {
     }
 
     /** One for each item that is not released yet, and whose scanned label has a lot or days. */
-    private List<Step> labelledReleases(SignedIn who, PackGoods command, Consumer<Refusal> faults) {
-        if (!(command.contents() instanceof Selection.Codes(List<String> typed))
-                || typed.size() > Selection.Codes.CODES_MAX) {
+    private List<Step> labelledReleases(SignedInUser who, PackGoods command, Consumer<MovementRefusal> faults) {
+        if (!(command.contents() instanceof GoodsSelection.Codes(List<String> typed))
+                || typed.size() > GoodsSelection.Codes.CODES_MAX) {
             return List.of();
         }
-        Action.Release plain = Action.Release.of("", LotDays.NONE);
+        Action.Release plain = Action.Release.of("", LotDates.NONE);
         List<Step> steps = typed.stream()
-                .filter(text -> LabelText.code(text).isPresent() || !SelectedItems.isUnit(text))
+                .filter(text -> ScannedLabelText.code(text).isPresent() || !SelectedItems.isUnit(text))
                 .map(text -> new Step(
                         0,
-                        LabelledRelease.of(plain, LabelText.of(text), faults),
-                        new Selection.Codes(List.of(text)),
+                        LabelLotDateReader.of(plain, ScannedLabelText.of(text), faults),
+                        new GoodsSelection.Codes(List.of(text)),
                         command.where()))
                 .filter(step -> !step.action().equals(plain))
                 .toList();
         CheckedSteps checked = checker.check(who.organisation(), steps);
         checked.refused().stream()
                 .map(CheckedSteps.RefusedStep::refusal)
-                .filter(refusal -> !refusal.code().equals(BlockReason.RELEASED.code())
+                .filter(refusal -> !refusal.code().equals(MovementBlockReason.RELEASED.code())
                         && !refusal.code().equals("capture.no-unit"))
                 .distinct()
                 .forEach(faults);
@@ -255,7 +257,7 @@ class MovementPlanner {
     }
 
     /** The items are checked as one case first, so that a refusal uses up no numbers. */
-    private MovementPlan fill(SignedIn who, FillCases command) {
+    private MovementPlan fill(SignedInUser who, FillCases command) {
         CheckedSteps asOne = checker.check(
                 who.organisation(),
                 List.of(new Step(0, newUnit(Collections.emptyIterator()), command.items(), command.where())));
@@ -275,7 +277,7 @@ class MovementPlanner {
                 steps.add(new Step(0, packing, items, command.where()));
             });
             if (command.pallet()) {
-                steps.add(new Step(0, newUnit(numbers), new Selection.Found(List.of(), cases), command.where()));
+                steps.add(new Step(0, newUnit(numbers), new GoodsSelection.Found(List.of(), cases), command.where()));
             }
             return planAll(who, steps);
         });
@@ -290,10 +292,10 @@ class MovementPlanner {
     }
 
     /** At least one range, so that one that ends before it begins is refused. */
-    private static Stream<Selection.Range> divided(Selection.Range all, int itemsEach) {
+    private static Stream<GoodsSelection.Range> divided(GoodsSelection.Range all, int itemsEach) {
         return LongStream.iterate(
                         all.first(), first -> first <= Math.max(all.first(), all.last()), first -> first + itemsEach)
-                .mapToObj(first ->
-                        new Selection.Range(all.ref(), (int) first, (int) Math.min(all.last(), first + itemsEach - 1)));
+                .mapToObj(first -> new GoodsSelection.Range(
+                        all.ref(), (int) first, (int) Math.min(all.last(), first + itemsEach - 1)));
     }
 }

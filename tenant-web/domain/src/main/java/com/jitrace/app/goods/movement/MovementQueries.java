@@ -5,9 +5,9 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemRun;
+import com.jitrace.app.sync.readmodel.ItemRunRepository;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.RunRepository;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.Dependent;
@@ -23,19 +23,19 @@ class MovementQueries {
 
     private final Session session;
     private final ItemEventRepository itemEventRepository;
-    private final RunRepository runRepository;
+    private final ItemRunRepository itemRunRepository;
 
     @Inject
-    MovementQueries(Session session, ItemEventRepository itemEventRepository, RunRepository runRepository) {
+    MovementQueries(Session session, ItemEventRepository itemEventRepository, ItemRunRepository itemRunRepository) {
         this.session = session;
         this.itemEventRepository = itemEventRepository;
-        this.runRepository = runRepository;
+        this.itemRunRepository = itemRunRepository;
     }
 
     LastSteps lastSteps(List<BatchItems> items) {
         ItemMap<Optional<ItemEvent>> last = new ItemMap<>(Optional.empty());
         items.forEach(some -> itemEventRepository
-                .near(some.batch(), Run.Span.of(some), Long.MAX_VALUE)
+                .near(some.batch(), ItemStateRun.Span.of(some), Long.MAX_VALUE)
                 .forEach(step -> last.put(step.ref(), step.first(), step.last(), Optional.of(step))));
         return new LastSteps(last.of(items));
     }
@@ -47,7 +47,7 @@ class MovementQueries {
     }
 
     List<ItemRun> runsOfPartners(Set<String> partners) {
-        return runRepository.unmarkedWhere(Sql.of(
+        return itemRunRepository.unmarkedWhere(Sql.of(
                 "r.status = 'released' AND (r.addressee IN (?) OR r.addressee = '' AND r.custodian IN (?))",
                 partners,
                 partners));

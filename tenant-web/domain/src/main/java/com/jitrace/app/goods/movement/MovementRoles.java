@@ -3,9 +3,8 @@ package com.jitrace.app.goods.movement;
 import com.jitrace.app.goods.movement.command.CorrectGoods;
 import com.jitrace.app.goods.movement.command.CorrectRecord;
 import com.jitrace.app.goods.movement.command.FillCases;
-import com.jitrace.app.goods.movement.command.ForPartner;
 import com.jitrace.app.goods.movement.command.MovementCommand;
-import com.jitrace.app.goods.movement.command.NameLot;
+import com.jitrace.app.goods.movement.command.NameLotCommand;
 import com.jitrace.app.goods.movement.command.PackGoods;
 import com.jitrace.app.goods.movement.command.ReceiveGoods;
 import com.jitrace.app.goods.movement.command.RecordStep;
@@ -15,11 +14,12 @@ import com.jitrace.app.goods.movement.command.ReleaseRange;
 import com.jitrace.app.goods.movement.command.ReturnGoods;
 import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.command.StepForPartner;
 import com.jitrace.app.goods.movement.command.TransferGoods;
 import com.jitrace.app.goods.movement.command.UnpackGoods;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.Dependent;
@@ -40,7 +40,7 @@ public class MovementRoles {
 
     /** For the signed-in user; call it outside transactions. */
     public boolean allow(Act act) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         return who.has(Role.BRAND_ADMIN)
                 || who.has(Role.BRAND_USER)
                 || switch (act) {
@@ -75,11 +75,11 @@ public class MovementRoles {
 
     private static Act act(MovementCommand command) {
         return switch (command) {
-            case ForPartner(MovementCommand step) -> act(step);
+            case StepForPartner(MovementCommand step) -> act(step);
             case ReleaseGoods release -> Act.RELEASE;
             case ReleaseRange release -> Act.RELEASE;
             case ReleaseAndPackGoods both -> Act.RELEASE;
-            case NameLot name -> Act.RELEASE;
+            case NameLotCommand name -> Act.RELEASE;
             case PackGoods pack -> Act.PACK;
             case FillCases fill -> Act.PACK;
             case UnpackGoods unpack -> Act.UNPACK;

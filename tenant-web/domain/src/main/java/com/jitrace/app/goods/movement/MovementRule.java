@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.Act;
 import java.util.List;
@@ -39,7 +39,7 @@ public interface MovementRule {
     }
 
     /** Why the organisation cannot record the movement; empty if it can. Called outside any transaction, also for dry runs, so it changes nothing. */
-    List<Refusal> refusals(OrganisationId self, Movement movement);
+    List<MovementRefusal> refusals(OrganisationId self, Movement movement);
 
     /** The same for a rule that has more to say than refusals. */
     default MovementRuling judge(OrganisationId self, Movement movement) {

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -25,7 +25,7 @@ public class MovementRules {
     }
 
     /** The first refusals of the first stage that has any; empty when the movement can be recorded. */
-    public List<Refusal> firstRefusals(OrganisationId self, Movement movement) {
+    public List<MovementRefusal> firstRefusals(OrganisationId self, Movement movement) {
         return judge(self, movement).refusals();
     }
 

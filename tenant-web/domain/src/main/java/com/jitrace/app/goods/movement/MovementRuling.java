@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.extension.PackFinding;
-import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.StepDocument;
 import java.util.Comparator;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param documents what each brand's packs keep with the step
  */
 public record MovementRuling(
-        List<Refusal> refusals, List<Remark> remarks, Map<OrganisationId, StepDocument> documents) {
+        List<MovementRefusal> refusals, List<Remark> remarks, Map<OrganisationId, StepDocument> documents) {
 
     /** As many as one answer shows. */
     static final int REFUSALS_MAX = 100;
@@ -25,9 +25,9 @@ public record MovementRuling(
     private static final int FINDINGS_MAX = 20;
 
     /** A pack's warning or note about some items. */
-    public record Remark(PackFinding finding, NamedGoods goods) {}
+    public record Remark(PackFinding finding, ItemRangeOrUnit goods) {}
 
-    public static MovementRuling of(List<Refusal> refusals) {
+    public static MovementRuling of(List<MovementRefusal> refusals) {
         return new MovementRuling(refusals, List.of(), Map.of());
     }
 

@@ -3,13 +3,13 @@ package com.jitrace.app.goods.movement;
 import com.jitrace.app.goods.movement.command.MovementCommand;
 import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.outcome.RefusalRollbackException;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.idempotency.KeyedAnswer;
+import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.idempotency.IdempotentAnswer;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -32,7 +32,7 @@ public class MovementService {
     private final StepWriter writer;
     private final SaleBatcher saleBatcher;
     private final MovementRoles movementRoles;
-    private final AttemptWatcher attemptWatcher;
+    private final RefusedAttemptWatcher refusedAttemptWatcher;
 
     @Inject
     MovementService(
@@ -41,8 +41,8 @@ public class MovementService {
             StepWriter writer,
             SaleBatcher saleBatcher,
             MovementRoles movementRoles,
-            AttemptWatcher attemptWatcher) {
-        this.attemptWatcher = attemptWatcher;
+            RefusedAttemptWatcher refusedAttemptWatcher) {
+        this.refusedAttemptWatcher = refusedAttemptWatcher;
         this.unitOfWork = unitOfWork;
         this.planner = planner;
         this.writer = writer;
@@ -56,7 +56,7 @@ public class MovementService {
     }
 
     /** The known reasons against the command; writes nothing. */
-    public List<Refusal> check(MovementCommand command) {
+    public List<MovementRefusal> check(MovementCommand command) {
         movementRoles.require(command);
         return planner.plan(unitOfWork.user(), command, Map.of()) instanceof MovementPlan.Refused refused
                 ? refused.refusals()
@@ -73,25 +73,25 @@ public class MovementService {
         if (command instanceof SellGoods sale) {
             return sell(sale, values, Optional.empty());
         }
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         movementRoles.require(command);
         return recordAlone(who, command, values);
     }
 
     /** The same for a sale, whose request may have an idempotency key. */
     public RecordingResult sell(
-            SellGoods sale, Map<String, String> values, Optional<KeyedAnswer<RecordingResult.Waiting>> keyed) {
-        SignedIn who = unitOfWork.user();
+            SellGoods sale, Map<String, String> values, Optional<IdempotentAnswer<RecordingResult.Waiting>> keyed) {
+        SignedInUser who = unitOfWork.user();
         movementRoles.require(sale);
         return saleBatcher.record(who, sale, values, keyed, () -> recordAlone(who, sale, values));
     }
 
-    private RecordingResult recordAlone(SignedIn who, MovementCommand command, Map<String, String> values) {
+    private RecordingResult recordAlone(SignedInUser who, MovementCommand command, Map<String, String> values) {
         MovementPlan plan = planner.plan(who, command, values);
         if (!(plan instanceof MovementPlan.Refused refused)) {
             return unitOfWork.inDatabaseOf(who.organisation(), plan.writer());
         }
-        attemptWatcher.noteRefusal(who.organisation(), command, refused.refusals());
+        refusedAttemptWatcher.noteRefusal(who.organisation(), command, refused.refusals());
         return new RecordingResult.NotRecorded(refused.refusals());
     }
 
@@ -100,12 +100,12 @@ public class MovementService {
      * partner's list.
      */
     public CheckedSteps check(List<Step> steps) {
-        SignedIn who = userFor(steps);
-        return attemptWatcher.check(who.organisation(), steps);
+        SignedInUser who = userFor(steps);
+        return refusedAttemptWatcher.check(who.organisation(), steps);
     }
 
-    private SignedIn userFor(List<Step> steps) {
-        SignedIn who = unitOfWork.user();
+    private SignedInUser userFor(List<Step> steps) {
+        SignedInUser who = unitOfWork.user();
         steps.stream().map(Step::act).distinct().forEach(act -> movementRoles.require(act));
         return who;
     }
@@ -117,7 +117,7 @@ public class MovementService {
      *     rows, and is repeated when the transaction loses a race
      */
     public <T> T record(CheckedSteps list, Function<Supplier<RecordingResult>, T> transaction) {
-        SignedIn who = userFor(list.accepted());
+        SignedInUser who = userFor(list.accepted());
         Supplier<RecordingResult> write = writer.of(who, list);
         return unitOfWork.inDatabaseOf(who.organisation(), () -> transaction.apply(() -> write.get()));
     }
@@ -128,7 +128,7 @@ public class MovementService {
      * @param first the caller's work in that transaction; a refusal stops it
      * @return why nothing was recorded; empty when all was
      */
-    public List<Refusal> recordAll(List<CheckedSteps> lists, Supplier<Optional<Refusal>> first) {
+    public List<MovementRefusal> recordAll(List<CheckedSteps> lists, Supplier<Optional<MovementRefusal>> first) {
         List<Supplier<RecordingResult>> writers = lists.stream()
                 .filter(list -> !list.accepted().isEmpty())
                 .map(list -> writer.of(userFor(list.accepted()), list))

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.arrival.ArrivalQueries;
+import com.jitrace.app.goods.arrival.DeliveryStateQueries;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.StockQueries;
@@ -17,11 +17,13 @@ import org.hibernate.Session;
 public class PartnerGoodsQueries {
     private final Session session;
     private final UnitLabelRepository unitLabelRepository;
-    private final ArrivalQueries.Factory arrivalQueriesFactory;
+    private final DeliveryStateQueries.Factory arrivalQueriesFactory;
 
     @Inject
     PartnerGoodsQueries(
-            Session session, UnitLabelRepository unitLabelRepository, ArrivalQueries.Factory arrivalQueriesFactory) {
+            Session session,
+            UnitLabelRepository unitLabelRepository,
+            DeliveryStateQueries.Factory arrivalQueriesFactory) {
         this.session = session;
         this.unitLabelRepository = unitLabelRepository;
         this.arrivalQueriesFactory = arrivalQueriesFactory;

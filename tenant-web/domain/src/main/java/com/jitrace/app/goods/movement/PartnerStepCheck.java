@@ -3,11 +3,11 @@ package com.jitrace.app.goods.movement;
 import com.jitrace.app.goods.custody.CustodyCheck;
 import com.jitrace.app.goods.expected.ExpectedGoods;
 import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
-import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -22,11 +22,12 @@ import java.util.stream.Stream;
 class PartnerStepCheck {
     private final Databases databases;
     private final PartnerGoodsQueries queries;
-    private final ChainRules rules;
+    private final ChainRulesVersion rules;
     private final IdGenerator idGenerator;
 
     @Inject
-    PartnerStepCheck(Databases databases, PartnerGoodsQueries queries, ChainRules rules, IdGenerator idGenerator) {
+    PartnerStepCheck(
+            Databases databases, PartnerGoodsQueries queries, ChainRulesVersion rules, IdGenerator idGenerator) {
         this.databases = databases;
         this.queries = queries;
         this.rules = rules;
@@ -41,10 +42,10 @@ class PartnerStepCheck {
                 .collect(Collectors.toSet());
         Set<String> silent = databases.readOnly(draft.self, () -> queries.silentAmong(holders));
         for (PlannedStep one : steps) {
-            if (!one.goods.stream().allMatch(BrandShare::own)) {
-                one.refuse(new Refusal("", "capture.only-own-goods"));
+            if (!one.goods.stream().allMatch(SelectionBrandShare::own)) {
+                one.refuse(new MovementRefusal("", "capture.only-own-goods"));
             } else if (!rules.haveBrandPowers()) {
-                one.refuse(new Refusal("", ChainRules.TOO_OLD));
+                one.refuse(new MovementRefusal("", ChainRulesVersion.TOO_OLD));
             } else {
                 one.moved.forEach(share -> check(draft, one, share, silent));
                 draft.mayBeOutdated |= !one.isAccepted();
@@ -53,7 +54,7 @@ class PartnerStepCheck {
         numberNewCases(draft, steps);
     }
 
-    private static void check(MovementDraft draft, PlannedStep one, BrandShare share, Set<String> silent) {
+    private static void check(MovementDraft draft, PlannedStep one, SelectionBrandShare share, Set<String> silent) {
         CustodyCheck check = new CustodyCheck(draft.goods, share.party().id(), true);
         String addressee = one.action() instanceof Action.Ship ship ? ship.to() : "";
         check.itemsOfPartner(share.items(), silent::contains, addressee)
@@ -67,7 +68,7 @@ class PartnerStepCheck {
     private void numberNewCases(MovementDraft draft, List<PlannedStep> steps) {
         List<String> cases = steps.stream()
                 .filter(PlannedStep::isAccepted)
-                .flatMap(one -> BrandShare.unitsOf(one.moved).stream())
+                .flatMap(one -> SelectionBrandShare.unitsOf(one.moved).stream())
                 .filter(unit -> !draft.goods.around(unit).isEmpty())
                 .flatMap(unit -> withInnerUnits(draft.goods, unit))
                 .filter(unit -> !draft.repacked.containsKey(unit))

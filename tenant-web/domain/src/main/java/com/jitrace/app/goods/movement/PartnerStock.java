@@ -1,11 +1,11 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.readmodel.BatchQueries;
 import com.jitrace.app.sync.readmodel.ItemRun;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Limits;
@@ -27,13 +27,13 @@ record PartnerStock(
     /** So many ranges fit into the bytes of an entry. */
     private static final int ENTRY_RANGES_MAX = 1_000;
 
-    private record Held(Pieces.Stretch items, String custodian, String unit, String product) {}
+    private record Held(ItemSet.Stretch items, String custodian, String unit, String product) {}
 
     /** By custodian: a share for each outermost unit, and the loose items in portions that fit into an entry. */
-    Map<String, List<BrandShare>> shares() {
-        Map<String, List<BrandShare>> shares = new TreeMap<>();
+    Map<String, List<SelectionBrandShare>> shares() {
+        Map<String, List<SelectionBrandShare>> shares = new TreeMap<>();
         runs().stream().collect(Collectors.groupingBy(Held::custodian)).forEach((custodian, held) -> {
-            List<BrandShare> own = shares.computeIfAbsent(custodian, party -> new ArrayList<>());
+            List<SelectionBrandShare> own = shares.computeIfAbsent(custodian, party -> new ArrayList<>());
             held.stream()
                     .collect(Collectors.groupingBy(this::outermost, TreeMap::new, Collectors.toList()))
                     .forEach((unit, runs) -> {
@@ -56,7 +56,7 @@ record PartnerStock(
         return runs.stream()
                 .flatMap(row -> Stream.ofNullable(products.get(row.ref()))
                         .map(product -> new Held(
-                                new Pieces.Stretch(row.ref(), row.run().span()),
+                                new ItemSet.Stretch(row.ref(), row.run().span()),
                                 row.run().state().custodian(),
                                 row.run().state().unit(),
                                 product)))
@@ -82,7 +82,7 @@ record PartnerStock(
                 int items = Math.min(room, run.items().span().last() - first + 1);
                 portions.getLast()
                         .add(new Held(
-                                new Pieces.Stretch(run.items().ref(), new Run.Span(first, first + items - 1)),
+                                new ItemSet.Stretch(run.items().ref(), new ItemStateRun.Span(first, first + items - 1)),
                                 run.custodian(),
                                 "",
                                 run.product()));
@@ -93,12 +93,12 @@ record PartnerStock(
         return portions;
     }
 
-    private static Pieces pieces(List<Held> runs) {
-        return Pieces.of(runs.stream().map(Held::items).toList());
+    private static ItemSet pieces(List<Held> runs) {
+        return ItemSet.of(runs.stream().map(Held::items).toList());
     }
 
-    private BrandShare share(Goods goods, List<Held> runs) {
-        return new BrandShare(
+    private SelectionBrandShare share(Goods goods, List<Held> runs) {
+        return new SelectionBrandShare(
                 brand,
                 true,
                 goods,

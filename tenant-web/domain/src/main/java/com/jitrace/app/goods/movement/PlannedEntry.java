@@ -1,11 +1,11 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.expected.ExpectedGoods;
-import com.jitrace.app.goods.expected.ItemLists;
+import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.recording.EventRecorder;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
@@ -47,7 +47,7 @@ import java.util.stream.Stream;
 record PlannedEntry(
         Action action,
         EventRecorder.Event event,
-        BrandShare share,
+        SelectionBrandShare share,
         Optional<Packing.Contents> contents,
         Optional<String> label,
         Optional<String> pallet,
@@ -63,7 +63,7 @@ record PlannedEntry(
     PlannedEntry(
             Action action,
             EventRecorder.Event event,
-            BrandShare share,
+            SelectionBrandShare share,
             Optional<Packing.Contents> contents,
             Optional<String> label,
             Optional<String> pallet) {
@@ -84,20 +84,20 @@ record PlannedEntry(
         for (List<PlannedStep> atOnce : StepRound.grouped(alike, one -> List.of(one.at, one.earlierDay, one.documents))
                 .values()) {
             PlannedStep first = atOnce.getFirst();
-            List<BrandShare> shares = atOnce.stream()
+            List<SelectionBrandShare> shares = atOnce.stream()
                     .flatMap(one -> one.moved.stream()
                             .filter(share -> share.unit()
                                     .map(lastOfUnit::get)
                                     .orElse(one)
                                     .equals(one)))
                     .toList();
-            for (BrandShare share : BrandShare.joined(shares)) {
+            for (SelectionBrandShare share : SelectionBrandShare.joined(shares)) {
                 Optional<CanonicalJson> document = Optional.ofNullable(
                                 first.documents.get(share.party().tenant()))
                         .map(StepDocument::json);
                 EventRecorder.Event event = event(first, document);
                 if (first.action().forPartner()) {
-                    entries.addAll(new PartnerEntries(draft, first.action(), event).of(share));
+                    entries.addAll(new PartnerStepEntries(draft, first.action(), event).of(share));
                 } else {
                     entries.add(new PlannedEntry(
                             first.action(),
@@ -114,11 +114,12 @@ record PlannedEntry(
 
     private static List<PlannedEntry> packings(MovementDraft draft, List<PlannedStep> alike) {
         PlannedStep last = Collections.max(alike, Comparator.comparingLong(one -> one.at));
-        List<BrandShare> goods =
+        List<SelectionBrandShare> goods =
                 alike.stream().flatMap(one -> one.moved.stream()).toList();
-        BrandShare unit = BrandShare.together(Goods.unit(last.target), goods);
+        SelectionBrandShare unit = SelectionBrandShare.together(Goods.unit(last.target), goods);
         List<PlannedEntry> entries = new ArrayList<>();
-        for (Packing.Contents contents : portions(BrandShare.itemsOf(goods), BrandShare.unitsOf(goods))) {
+        for (Packing.Contents contents :
+                portions(SelectionBrandShare.itemsOf(goods), SelectionBrandShare.unitsOf(goods))) {
             Optional<String> label = draft.takeLabel(last.target);
             EventRecorder.Event event = event(last, label.map(sscc -> CanonicalJson.EMPTY.with("sscc", sscc)));
             entries.add(new PlannedEntry(last.action(), event, unit, Optional.of(contents), label, Optional.empty()));
@@ -127,11 +128,12 @@ record PlannedEntry(
     }
 
     static List<Packing.Contents> portions(List<BatchItems> items, List<String> units) {
-        if (ItemLists.ranges(items) + units.size() <= UNITS_MAX && ItemLists.count(items) <= Limits.ENTRY_ITEMS_MAX) {
+        if (ItemListJoiner.ranges(items) + units.size() <= UNITS_MAX
+                && ItemListJoiner.count(items) <= Limits.ENTRY_ITEMS_MAX) {
             return List.of(new Packing.Contents(items, units));
         }
         List<Packing.Contents> portions = new ArrayList<>();
-        ItemLists.portions(items).forEach(some -> portions.add(new Packing.Contents(some, List.of())));
+        ItemListJoiner.portions(items).forEach(some -> portions.add(new Packing.Contents(some, List.of())));
         for (int from = 0; from < units.size(); from += UNITS_MAX) {
             portions.add(
                     new Packing.Contents(List.of(), units.subList(from, Math.min(units.size(), from + UNITS_MAX))));

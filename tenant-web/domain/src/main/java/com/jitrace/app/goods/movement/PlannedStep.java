@@ -5,9 +5,9 @@ import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.EventTime;
 import com.jitrace.app.goods.movement.step.Step;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.chain.entry.Act;
@@ -33,20 +33,20 @@ final class PlannedStep {
     final Optional<LocalDate> earlierDay;
 
     /** The items that it names one by one. */
-    final List<BrandShare> namedItems;
+    final List<SelectionBrandShare> namedItems;
 
     final List<String> namedUnits;
-    final List<Refusal> refusals = new ArrayList<>();
+    final List<MovementRefusal> refusals = new ArrayList<>();
     final List<PackFinding> findings = new ArrayList<>();
 
     /** Its items and units, as the earlier steps leave them. */
-    List<BrandShare> goods = List.of();
+    List<SelectionBrandShare> goods = List.of();
 
     /** The items in those units. */
-    List<BrandShare> contents = List.of();
+    List<SelectionBrandShare> contents = List.of();
 
     /** Its goods as entries name them: with a unit in place of the items that fill it. */
-    List<BrandShare> moved = List.of();
+    List<SelectionBrandShare> moved = List.of();
 
     /** The id of the unit that it packs or unpacks, or "". */
     String target = "";
@@ -59,7 +59,7 @@ final class PlannedStep {
     boolean predictable = true;
     Map<OrganisationId, StepDocument> documents = Map.of();
 
-    PlannedStep(Step step, long now, List<BrandShare> namedItems, List<String> namedUnits) {
+    PlannedStep(Step step, long now, List<SelectionBrandShare> namedItems, List<String> namedUnits) {
         this.step = step;
         long stated = Math.min(now, step.at().orElse(now));
         this.earlierDay = step.where()
@@ -76,7 +76,7 @@ final class PlannedStep {
 
     /** All items, also those in its units. */
     List<BatchItems> items() {
-        return BrandShare.itemsOf(
+        return SelectionBrandShare.itemsOf(
                 contents.isEmpty()
                         ? goods
                         : Stream.concat(goods.stream(), contents.stream()).toList());
@@ -111,20 +111,20 @@ final class PlannedStep {
 
     /** Whether the door is told which units it opens. The command of a till saves the queries for that. */
     boolean reportsOpenedUnits() {
-        return step.goods() instanceof Selection.Found && (step.act() == Act.SHIP || step.act() == Act.SELL);
+        return step.goods() instanceof GoodsSelection.Found && (step.act() == Act.SHIP || step.act() == Act.SELL);
     }
 
     boolean isAccepted() {
         return refusals.isEmpty();
     }
 
-    void refuse(Refusal refusal) {
+    void refuse(MovementRefusal refusal) {
         if (refusals.size() < MovementRuling.REFUSALS_MAX && !refusals.contains(refusal)) {
             refusals.add(refusal);
         }
     }
 
-    void refuseTarget(Refusal refusal) {
+    void refuseTarget(MovementRefusal refusal) {
         targetRefused |= isAccepted();
         refuse(refusal);
     }

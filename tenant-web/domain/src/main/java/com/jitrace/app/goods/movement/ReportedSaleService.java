@@ -1,12 +1,12 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.movement.command.ForPartner;
 import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.movement.command.StepForPartner;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -31,12 +31,12 @@ public class ReportedSaleService {
     /** @param alongside runs in the brand's transaction that records it */
     public RecordingResult record(
             IssuedItem item, PlaceInput where, LocalDate day, Consumer<RecordingResult.Waiting> alongside) {
-        SignedIn user = unitOfWork.user();
-        SignedIn forBrand = new SignedIn(
+        SignedInUser user = unitOfWork.user();
+        SignedInUser forBrand = new SignedInUser(
                 user.accountId(), item.brand().value(), user.displayName(), user.organisationName(), user.roles());
-        SellGoods sale = SellGoods.on(Optional.of(day), Selection.Found.of(item), where, unitOfWork.now());
+        SellGoods sale = SellGoods.on(Optional.of(day), GoodsSelection.Found.of(item), where, unitOfWork.now());
         Supplier<RecordingResult> writer =
-                planner.plan(forBrand, new ForPartner(sale), Map.of()).writer();
+                planner.plan(forBrand, new StepForPartner(sale), Map.of()).writer();
         return unitOfWork.inDatabaseOf(item.brand(), () -> {
             RecordingResult recorded = writer.get();
             if (recorded instanceof RecordingResult.Waiting waiting) {

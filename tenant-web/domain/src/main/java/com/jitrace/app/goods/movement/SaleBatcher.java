@@ -4,14 +4,14 @@ import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.limit.group.GroupCommit;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.WorkOrigin;
-import com.jitrace.app.organisation.idempotency.KeyedAnswer;
-import com.jitrace.app.organisation.idempotency.KeyedAnswerRepository;
+import com.jitrace.app.organisation.idempotency.IdempotentAnswer;
+import com.jitrace.app.organisation.idempotency.IdempotentAnswerRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -48,9 +48,9 @@ class SaleBatcher {
     private record Key(OrganisationId organisation, Set<Role> roles, WorkOrigin origin) {}
 
     private record Sale(
-            SignedIn who,
+            SignedInUser who,
             Step step,
-            Optional<KeyedAnswer<RecordingResult.Waiting>> keyed,
+            Optional<IdempotentAnswer<RecordingResult.Waiting>> keyed,
             Supplier<RecordingResult> work) {
         Step inRow(int row) {
             return new Step(row, step.action(), step.goods(), step.where(), step.at(), step.values());
@@ -77,7 +77,7 @@ class SaleBatcher {
     private final StepWriter writer;
     private final MovementPlanner planner;
     private final CurrentUser user;
-    private final KeyedAnswerRepository keyedAnswerRepository;
+    private final IdempotentAnswerRepository idempotentAnswerRepository;
 
     @Inject
     SaleBatcher(
@@ -86,8 +86,8 @@ class SaleBatcher {
             StepWriter writer,
             MovementPlanner planner,
             CurrentUser user,
-            KeyedAnswerRepository keyedAnswerRepository) {
-        this(databases, checker, writer, planner, user, keyedAnswerRepository, WAIT_MAX);
+            IdempotentAnswerRepository idempotentAnswerRepository) {
+        this(databases, checker, writer, planner, user, idempotentAnswerRepository, WAIT_MAX);
     }
 
     SaleBatcher(
@@ -96,7 +96,7 @@ class SaleBatcher {
             StepWriter writer,
             MovementPlanner planner,
             CurrentUser user,
-            KeyedAnswerRepository keyedAnswerRepository,
+            IdempotentAnswerRepository idempotentAnswerRepository,
             Duration waitMax) {
         this.groups = new GroupCommit<>(waitMax, FOLLOWERS_MAX, GATHERING);
         this.databases = databases;
@@ -104,15 +104,15 @@ class SaleBatcher {
         this.writer = writer;
         this.planner = planner;
         this.user = user;
-        this.keyedAnswerRepository = keyedAnswerRepository;
+        this.idempotentAnswerRepository = idempotentAnswerRepository;
     }
 
     /** @param alone checks and writes this sale without others */
     RecordingResult record(
-            SignedIn who,
+            SignedInUser who,
             SellGoods command,
             Map<String, String> values,
-            Optional<KeyedAnswer<RecordingResult.Waiting>> keyed,
+            Optional<IdempotentAnswer<RecordingResult.Waiting>> keyed,
             Supplier<RecordingResult> alone) {
         Step named =
                 new Step(0, new Action.Sell(), command.goods(), Optional.of(command.where()), command.at(), values);
@@ -128,10 +128,10 @@ class SaleBatcher {
                 .get();
     }
 
-    private static boolean isSmall(Selection goods) {
+    private static boolean isSmall(GoodsSelection goods) {
         return switch (goods) {
-            case Selection.Codes codes -> codes.typed().size() <= ITEMS_MAX;
-            case Selection.Range range -> (long) range.last() - range.first() < ITEMS_MAX;
+            case GoodsSelection.Codes codes -> codes.typed().size() <= ITEMS_MAX;
+            case GoodsSelection.Range range -> (long) range.last() - range.first() < ITEMS_MAX;
             default -> false;
         };
     }
@@ -163,7 +163,7 @@ class SaleBatcher {
                     writer.ofSales(accepted, row -> sales.get(row).who());
             return databases.inTransaction(key.organisation(), () -> {
                 Map<Integer, RecordingResult.Waiting> written = write.get();
-                keyedAnswerRepository.insertAll(written.entrySet().stream()
+                idempotentAnswerRepository.insertAll(written.entrySet().stream()
                         .flatMap(one ->
                                 sales.get(one.getKey()).keyed().stream().map(keyed -> Map.entry(keyed, one.getValue())))
                         .toList());

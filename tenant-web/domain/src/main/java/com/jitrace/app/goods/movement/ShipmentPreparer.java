@@ -1,14 +1,14 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.despatch.DespatchRecorder;
-import com.jitrace.app.goods.expected.ItemLists;
+import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.ManufacturerSupplies;
 import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -75,8 +75,8 @@ class ShipmentPreparer {
                 .filter(supplies::hasApprovedSources);
     }
 
-    private boolean isOfOtherBrands(Party supplier, Selection goods) {
-        List<BrandShare> shares =
+    private boolean isOfOtherBrands(Party supplier, GoodsSelection goods) {
+        List<SelectionBrandShare> shares =
                 resolver.resolve(supplier.organisation(), goods).shares();
         return !shares.isEmpty()
                 && shares.stream().noneMatch(share -> share.party().id().equals(supplier.id()));
@@ -90,13 +90,13 @@ class ShipmentPreparer {
                         all, one -> List.of(one.action(), one.step.where(), one.products()))
                 .values()) {
             Action.Supply supply = (Action.Supply) alike.getFirst().action();
-            List<Refusal> refusals = new ArrayList<>(DespatchRecorder.refusals(supply.advice()));
+            List<MovementRefusal> refusals = new ArrayList<>(DespatchRecorder.refusals(supply.advice()));
             refusals.addAll(alike.getFirst()
                     .step
                     .where()
                     .map(where -> supplies.refusals(
-                            supply, where, ItemLists.joined(alike.stream().flatMap(one -> one.items().stream()))))
-                    .orElse(List.of(new Refusal("", "supply.needs-place"))));
+                            supply, where, ItemListJoiner.joined(alike.stream().flatMap(one -> one.items().stream()))))
+                    .orElse(List.of(new MovementRefusal("", "supply.needs-place"))));
             alike.forEach(one -> refusals.forEach(one::refuse));
         }
     }
@@ -139,7 +139,7 @@ class ShipmentPreparer {
                 .forEach((shipment, alike) -> supplies.begin(
                         shipment.getKey(),
                         shipment.getValue(),
-                        BrandShare.itemsOf(
+                        SelectionBrandShare.itemsOf(
                                 alike.stream().map(PlannedEntry::share).toList()),
                         rows));
     }

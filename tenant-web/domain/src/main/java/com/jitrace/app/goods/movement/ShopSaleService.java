@@ -3,15 +3,15 @@ package com.jitrace.app.goods.movement;
 import com.jitrace.app.goods.custody.RefusedAttemptPublisher;
 import com.jitrace.app.goods.movement.command.ReturnGoods;
 import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.LastPlaceService;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.idempotency.KeyedAnswer;
+import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.idempotency.IdempotentAnswer;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.SiteQueries;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -55,15 +55,15 @@ public class ShopSaleService {
         return siteQueries.of(unitOfWork.user()).filter(Site::sells);
     }
 
-    public RecordingResult sell(Selection.Codes goods, Optional<KeyedAnswer<RecordingResult.Waiting>> keyed) {
-        SignedIn who = unitOfWork.user();
+    public RecordingResult sell(GoodsSelection.Codes goods, Optional<IdempotentAnswer<RecordingResult.Waiting>> keyed) {
+        SignedInUser who = unitOfWork.user();
         return atShop(place -> {
             SellGoods sale = new SellGoods(goods, place);
             return saleBatcher.record(who, sale, Map.of(), keyed, () -> sellAlone(who, sale));
         });
     }
 
-    private RecordingResult sellAlone(SignedIn who, SellGoods sale) {
+    private RecordingResult sellAlone(SignedInUser who, SellGoods sale) {
         MovementPlan plan = planner.plan(who, sale, Map.of());
         if (plan instanceof MovementPlan.Refused refused) {
             refusedAttemptPublisher.note(
@@ -72,7 +72,7 @@ public class ShopSaleService {
         return unitOfWork.inTransaction(plan.writer());
     }
 
-    public RecordingResult takeBack(Selection.Codes goods) {
+    public RecordingResult takeBack(GoodsSelection.Codes goods) {
         return atShop(place -> unitOfWork.inTransaction(
                 planner.plan(unitOfWork.user(), new ReturnGoods(goods, Optional.of(place)), Map.of())
                         .writer()));
@@ -81,6 +81,6 @@ public class ShopSaleService {
     private RecordingResult atShop(Function<PlaceInput, RecordingResult> record) {
         return shop().map(lastPlaceService::place)
                 .map(record)
-                .orElseGet(() -> new RecordingResult.NotRecorded(List.of(new Refusal("", "till.no-shop"))));
+                .orElseGet(() -> new RecordingResult.NotRecorded(List.of(new MovementRefusal("", "till.no-shop"))));
     }
 }

@@ -4,9 +4,9 @@ import com.jitrace.app.goods.custody.WholeUnitFinder;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.outcome.BlockedGoods;
-import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -31,7 +31,7 @@ class StepChecker {
 
     private final Databases databases;
     private final StepResolver resolver;
-    private final StepJudge judge;
+    private final StepRuleEvaluator stepRuleEvaluator;
     private final Projector projector;
     private final ReadModelQueries readModelQueries;
     private final UnitLabelRepository unitLabelRepository;
@@ -40,13 +40,13 @@ class StepChecker {
     StepChecker(
             Databases databases,
             StepResolver resolver,
-            StepJudge judge,
+            StepRuleEvaluator stepRuleEvaluator,
             Projector projector,
             ReadModelQueries readModelQueries,
             UnitLabelRepository unitLabelRepository) {
         this.databases = databases;
         this.resolver = resolver;
-        this.judge = judge;
+        this.stepRuleEvaluator = stepRuleEvaluator;
         this.projector = projector;
         this.readModelQueries = readModelQueries;
         this.unitLabelRepository = unitLabelRepository;
@@ -118,8 +118,8 @@ class StepChecker {
         if (steps.isEmpty() || steps.getFirst().action() instanceof Action.Unpredictable) {
             return List.of();
         }
-        judge.judge(draft, round, steps.getFirst().step.act());
-        List<BrandShare> leaving = round.accepted().stream()
+        stepRuleEvaluator.judge(draft, round, steps.getFirst().step.act());
+        List<SelectionBrandShare> leaving = round.accepted().stream()
                 .filter(PlannedStep::reportsOpenedUnits)
                 .flatMap(one -> one.namedItems.stream())
                 .toList();
@@ -145,15 +145,15 @@ class StepChecker {
         });
     }
 
-    private static Refusal labelled(Refusal refusal, UnaryOperator<String> label) {
-        Refusal named = refusal.blocked()
+    private static MovementRefusal labelled(MovementRefusal refusal, UnaryOperator<String> label) {
+        MovementRefusal named = refusal.blocked()
                 .filter(one -> one.why().namesUnit())
                 .map(one -> one.about(label.apply(one.other())).refusal())
                 .orElse(refusal);
         return named.blocked()
                 .map(BlockedGoods::goods)
                 .filter(goods -> !goods.isItems())
-                .map(unit -> named.about(NamedGoods.unit(label.apply(unit.unit()))))
+                .map(unit -> named.about(ItemRangeOrUnit.unit(label.apply(unit.unit()))))
                 .orElse(named);
     }
 }

@@ -3,13 +3,13 @@ package com.jitrace.app.goods.movement;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.custody.CustodyCheck;
 import com.jitrace.app.goods.custody.WholeUnitFinder;
-import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
-import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.recording.AuthorisationChoice;
-import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.recording.AuthorisationChooser;
+import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -27,17 +27,18 @@ import java.util.Set;
 class StepCustodyChecker {
 
     /** Some business steps are recorded for sold items, which only the brand's record knows; the rule for packs decides. */
-    private static final Set<BlockReason> MAYBE_SOLD = Set.of(BlockReason.SOLD, BlockReason.NOT_HELD);
+    private static final Set<MovementBlockReason> MAYBE_SOLD =
+            Set.of(MovementBlockReason.SOLD, MovementBlockReason.NOT_HELD);
 
     private final Databases databases;
-    private final AuthorisationChoice authorisations;
+    private final AuthorisationChooser authorisationChooser;
     private final PartnerStepCheck forPartners;
 
     @Inject
-    StepCustodyChecker(Databases databases, AuthorisationChoice authorisations, PartnerStepCheck forPartners) {
+    StepCustodyChecker(Databases databases, AuthorisationChooser authorisationChooser, PartnerStepCheck forPartners) {
         this.forPartners = forPartners;
         this.databases = databases;
-        this.authorisations = authorisations;
+        this.authorisationChooser = authorisationChooser;
     }
 
     /** Also finds what each step moves: items of similar steps that fill a unit move as that unit. */
@@ -76,13 +77,13 @@ class StepCustodyChecker {
 
     private static void checkContents(PlannedStep one, String packer) {
         if (one.goods.stream().anyMatch(share -> !share.party().id().equals(packer))) {
-            one.refuse(new Refusal("", "capture.one-brand"));
-        } else if (BrandShare.unitsOf(one.moved).contains(one.target)) {
-            one.refuse(new Refusal(one.targetName().orElseThrow(), "capture.in-itself"));
+            one.refuse(new MovementRefusal("", "capture.one-brand"));
+        } else if (SelectionBrandShare.unitsOf(one.moved).contains(one.target)) {
+            one.refuse(new MovementRefusal(one.targetName().orElseThrow(), "capture.in-itself"));
         }
     }
 
-    private void checkShare(MovementDraft draft, PlannedStep one, BrandShare share) {
+    private void checkShare(MovementDraft draft, PlannedStep one, SelectionBrandShare share) {
         Act act = one.step.act();
         CustodyCheck check = new CustodyCheck(draft.goods, share.party().id(), share.own());
         if (!one.target.isEmpty()) {
@@ -96,20 +97,20 @@ class StepCustodyChecker {
                 .ifPresent(blocked -> one.refuse(asNamed(one, blocked.refusal())));
     }
 
-    private boolean mayUnpack(MovementDraft draft, PlannedStep one, BrandShare share) {
+    private boolean mayUnpack(MovementDraft draft, PlannedStep one, SelectionBrandShare share) {
         return share.own()
                 || databases
-                        .readOnly(draft.self, () -> authorisations.refusal(Act.UNPACK, one.step.where(), share))
+                        .readOnly(draft.self, () -> authorisationChooser.refusal(Act.UNPACK, one.step.where(), share))
                         .isEmpty();
     }
 
     /** A row with one item hears of that item, also if it fills a unit together with other rows. */
-    static Refusal asNamed(PlannedStep one, Refusal ofUnit) {
-        if (one.step.goods() instanceof Selection.Found found
+    static MovementRefusal asNamed(PlannedStep one, MovementRefusal ofUnit) {
+        if (one.step.goods() instanceof GoodsSelection.Found found
                 && found.units().isEmpty()
                 && found.items().size() == 1) {
             IssuedItem item = found.items().getFirst();
-            return ofUnit.about(NamedGoods.items(item.ref(), item.index(), item.index()));
+            return ofUnit.about(ItemRangeOrUnit.items(item.ref(), item.index(), item.index()));
         }
         return ofUnit;
     }

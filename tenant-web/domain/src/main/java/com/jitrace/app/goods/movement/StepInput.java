@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.lot.LotDays;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.lot.LotDates;
+import com.jitrace.app.goods.selection.ItemSet;
 import java.util.Map;
 
 /**
@@ -18,10 +18,10 @@ import java.util.Map;
 public record StepInput(
         String businessStep,
         String lot,
-        LotDays days,
+        LotDates days,
         Map<String, String> values,
-        Pieces scanned,
+        ItemSet scanned,
         EarlierSteps earlier) {
 
-    static final StepInput NONE = new StepInput("", "", LotDays.NONE, Map.of(), Pieces.NONE, new EarlierSteps());
+    static final StepInput NONE = new StepInput("", "", LotDates.NONE, Map.of(), ItemSet.NONE, new EarlierSteps());
 }

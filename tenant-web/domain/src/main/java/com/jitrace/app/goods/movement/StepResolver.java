@@ -10,10 +10,10 @@ import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.EventTime;
 import com.jitrace.app.goods.movement.step.Step;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.ResolvedSelection;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
@@ -85,7 +85,7 @@ class StepResolver {
             names.addAll(one.namedUnits);
             one.targetName().ifPresent(names::add);
         }
-        List<BatchItems> items = BrandShare.itemsOf(
+        List<BatchItems> items = SelectionBrandShare.itemsOf(
                 planned.stream().flatMap(one -> one.namedItems.stream()).toList());
         boolean neighbours = planned.stream()
                 .anyMatch(one -> !one.namedItems.isEmpty() && (one.keepsUnits() || one.reportsOpenedUnits()));
@@ -103,40 +103,41 @@ class StepResolver {
     }
 
     private PlannedStep named(OrganisationId self, Step step, long now) {
-        Selection goods = resolver.translated(self, step.goods());
+        GoodsSelection goods = resolver.translated(self, step.goods());
         ResolvedSelection items = misformed(step, now)
                 .map(refusal -> new ResolvedSelection(List.of(), List.of(refusal)))
                 .orElseGet(() -> resolver.withoutUnits(self, goods));
         PlannedStep planned = new PlannedStep(step, now, items.shares(), goods.units());
         planned.refusals.addAll(items.refusals());
         if (planned.isAccepted() && planned.namedItems.isEmpty() && planned.namedUnits.isEmpty()) {
-            planned.refuse(new Refusal("", "capture.no-items"));
+            planned.refuse(new MovementRefusal("", "capture.no-items"));
         }
         return planned;
     }
 
-    private static Optional<Refusal> misformed(Step step, long now) {
+    private static Optional<MovementRefusal> misformed(Step step, long now) {
         long at = step.at().orElse(now);
         if (at > now + AHEAD_MILLIS_MAX || !EventTime.fits(Math.min(at, now), now, step.isReportedSale())) {
             return Optional.of(
-                    new Refusal("at", step.isReportedSale() ? "capture.reported-time" : "capture.time-window"));
+                    new MovementRefusal("at", step.isReportedSale() ? "capture.reported-time" : "capture.time-window"));
         }
         return switch (step.action()) {
             case Action.Ship ship
-            when !PARTY.matcher(ship.to()).matches() -> Optional.of(new Refusal("", "capture.unknown-addressee"));
+            when !PARTY.matcher(ship.to()).matches() ->
+                Optional.of(new MovementRefusal("", "capture.unknown-addressee"));
             case Action.PackStep business
-            when business.name().isEmpty() -> Optional.of(new Refusal("", "packs.no-step"));
+            when business.name().isEmpty() -> Optional.of(new MovementRefusal("", "packs.no-step"));
             case Action.Release release ->
                 release.lot()
                         .filter(lot -> !LotRepository.isLabel(lot))
-                        .map(lot -> new Refusal(lot, "capture.lot-form"));
+                        .map(lot -> new MovementRefusal(lot, "capture.lot-form"));
             default -> Optional.empty();
         };
     }
 
     /** Finds the step's goods as the draft has them now, or refuses it. */
     void locate(MovementDraft draft, PlannedStep one) {
-        Map<Goods, BrandShare> units = new LinkedHashMap<>();
+        Map<Goods, SelectionBrandShare> units = new LinkedHashMap<>();
         for (String name : one.namedUnits) {
             resolver.unitAmong(draft.self, draft.goods, name, draft.unitId(name), one::refuse)
                     .ifPresentOrElse(unit -> units.put(unit.goods(), unit), () -> draft.mayBeOutdated = true);
@@ -153,13 +154,13 @@ class StepResolver {
         }
     }
 
-    private static Optional<Refusal> misfit(PlannedStep one) {
+    private static Optional<MovementRefusal> misfit(PlannedStep one) {
         if (one.lot().isPresent() && one.products().size() != 1) {
-            return one.lot().map(lot -> new Refusal(lot, "capture.lot-one-product"));
+            return one.lot().map(lot -> new MovementRefusal(lot, "capture.lot-one-product"));
         }
         boolean needsItems = one.step.act() == Act.RELEASE || one.step.act() == Act.RETURN;
         return needsItems && !one.namedUnits.isEmpty()
-                ? Optional.of(new Refusal("", "capture.no-unit"))
+                ? Optional.of(new MovementRefusal("", "capture.no-unit"))
                 : Optional.empty();
     }
 
@@ -177,7 +178,7 @@ class StepResolver {
                 .toList();
         // these entries cannot name a unit
         if (!one.contents.isEmpty() && (one.step.act() == Act.SELL || one.step.act() == Act.OBSERVE)) {
-            one.goods = BrandShare.joined(Stream.concat(one.namedItems.stream(), one.contents.stream())
+            one.goods = SelectionBrandShare.joined(Stream.concat(one.namedItems.stream(), one.contents.stream())
                     .toList());
             one.contents = List.of();
         }
@@ -187,7 +188,7 @@ class StepResolver {
         }
     }
 
-    private static boolean holds(MovementDraft draft, List<BrandShare> shares) {
+    private static boolean holds(MovementDraft draft, List<SelectionBrandShare> shares) {
         return shares.stream()
                 .allMatch(share -> new CustodyCheck(draft.goods, share.party().id(), share.own())
                         .items(Act.SHIP, share.items(), "")
@@ -200,7 +201,7 @@ class StepResolver {
         if (!exists && wanted != Action.Pack.Target.NEW) {
             Optional<String> number = UnitLabelRepository.numberIn(name);
             if (wanted == Action.Pack.Target.KNOWN || number.isEmpty()) {
-                one.refuseTarget(new Refusal(
+                one.refuseTarget(new MovementRefusal(
                         name, number.isEmpty() && Sscc.isMeant(name) ? "capture.sscc-check" : "capture.unknown-unit"));
                 return;
             }

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.expected.ItemMap;
-import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -52,10 +52,11 @@ final class StepRound {
     }
 
     /** Gives each step its part of these items. */
-    void forEachWith(NamedGoods items, BiConsumer<PlannedStep, NamedGoods> work) {
+    void forEachWith(ItemRangeOrUnit items, BiConsumer<PlannedStep, ItemRangeOrUnit> work) {
         byItem.of(items.ref(), items.first(), items.last())
                 .forEach(part -> part.value()
-                        .ifPresent(step -> work.accept(step, NamedGoods.items(part.ref(), part.first(), part.last()))));
+                        .ifPresent(step ->
+                                work.accept(step, ItemRangeOrUnit.items(part.ref(), part.first(), part.last()))));
     }
 
     /** The accepted steps that can share entries, but for their times. A lot belongs to one product. */

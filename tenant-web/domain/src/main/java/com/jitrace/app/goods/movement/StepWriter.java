@@ -1,16 +1,16 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.despatch.DespatchRecorder;
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.EventRecorder;
 import com.jitrace.app.goods.recording.GatedParts;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -31,7 +31,7 @@ class StepWriter {
     private final EventRecorder eventRecorder;
     private final LotRepository lotRepository;
     private final UnitLabelRepository unitLabelRepository;
-    private final StepPreparation preparation;
+    private final StepDataDeliverer stepDataDeliverer;
     private final ShipmentPreparer shipmentPreparer;
 
     @Inject
@@ -39,28 +39,28 @@ class StepWriter {
             EventRecorder eventRecorder,
             LotRepository lotRepository,
             UnitLabelRepository unitLabelRepository,
-            StepPreparation preparation,
+            StepDataDeliverer stepDataDeliverer,
             ShipmentPreparer shipmentPreparer) {
         this.shipmentPreparer = shipmentPreparer;
-        this.preparation = preparation;
+        this.stepDataDeliverer = stepDataDeliverer;
         this.eventRecorder = eventRecorder;
         this.lotRepository = lotRepository;
         this.unitLabelRepository = unitLabelRepository;
     }
 
     /** The work for one transaction of the user's organisation. Call this outside transactions. */
-    Supplier<RecordingResult> of(SignedIn who, CheckedSteps checked) {
+    Supplier<RecordingResult> of(SignedInUser who, CheckedSteps checked) {
         if (!who.organisation().equals(checked.organisation())) {
             throw new IllegalArgumentException("the steps were checked for another organisation");
         } else if (checked.accepted().stream().anyMatch(step -> step.action() instanceof Action.Unpredictable)) {
             throw new IllegalArgumentException("a list with unpredictable steps can only be checked");
         }
         Map<String, DespatchRecorder.Receiver> advised = shipmentPreparer.addressees(checked.entries());
-        Optional<Refusal> withoutFile = preparation.handOverFiles(checked);
+        Optional<MovementRefusal> withoutFile = stepDataDeliverer.handOverFiles(checked);
         if (withoutFile.isPresent()) {
             return () -> new RecordingResult.NotRecorded(List.of(withoutFile.get()));
         }
-        Map<String, String> opened = preparation.openLotsOfBrands(checked);
+        Map<String, String> opened = stepDataDeliverer.openLotsOfBrands(checked);
         return () -> write(who, checked, advised, new HashMap<>(opened));
     }
 
@@ -69,9 +69,9 @@ class StepWriter {
      * over.
      */
     Supplier<Map<Integer, RecordingResult.Waiting>> ofSales(
-            Map<Integer, CheckedSteps> byRow, IntFunction<SignedIn> user) {
+            Map<Integer, CheckedSteps> byRow, IntFunction<SignedInUser> user) {
         List<Map.Entry<Integer, CheckedSteps>> sales = byRow.entrySet().stream()
-                .filter(sale -> preparation.handOverFiles(sale.getValue()).isEmpty())
+                .filter(sale -> stepDataDeliverer.handOverFiles(sale.getValue()).isEmpty())
                 .toList();
         return () -> {
             List<RecordingResult.Waiting> sent = eventRecorder.sendAll(sales.stream()
@@ -89,18 +89,18 @@ class StepWriter {
     }
 
     private RecordingResult write(
-            SignedIn who,
+            SignedInUser who,
             CheckedSteps checked,
             Map<String, DespatchRecorder.Receiver> advised,
             Map<String, String> lotIds) {
-        List<BrandShare> received = checked.entries().stream()
+        List<SelectionBrandShare> received = checked.entries().stream()
                 .filter(entry -> entry.action() instanceof Action.Receive
                         && !entry.action().forPartner())
                 .map(PlannedEntry::share)
                 .toList();
         // a gate may have been opened since the check
         if (!received.isEmpty() && eventRecorder.isForGate(Act.RECEIVE, received)) {
-            return new RecordingResult.NotRecorded(List.of(new Refusal("", GatedParts.ONLY_AT_GATE)));
+            return new RecordingResult.NotRecorded(List.of(new MovementRefusal("", GatedParts.ONLY_AT_GATE)));
         }
         Map<String, String> numbers = new HashMap<>();
         checked.entries()
@@ -134,7 +134,7 @@ class StepWriter {
     }
 
     private List<Long> send(
-            SignedIn who,
+            SignedInUser who,
             List<PlannedEntry> planned,
             Map<String, DespatchRecorder.Receiver> advised,
             Map<String, String> lotIds) {
@@ -150,7 +150,7 @@ class StepWriter {
                 eventRecorder.begin(planned.getFirst().record().written());
 
         for (PlannedEntry entry : planned) {
-            BrandShare share = entry.share();
+            SelectionBrandShare share = entry.share();
             entries.add(
                     entry.event(),
                     share,
@@ -161,7 +161,7 @@ class StepWriter {
     }
 
     private Optional<LotRepository.Named> lot(PlannedEntry entry, Map<String, String> lotIds) {
-        if (!(entry.action() instanceof Action.Release(Optional<String> label, LotDays days)) || label.isEmpty()) {
+        if (!(entry.action() instanceof Action.Release(Optional<String> label, LotDates days)) || label.isEmpty()) {
             return Optional.empty();
         }
         Set<String> product = entry.share().products();

@@ -3,11 +3,11 @@ package com.jitrace.app.goods.nfc;
 import com.jitrace.app.goods.code.CodeDownloadService;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedBatch;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalHandler;
 import com.jitrace.app.organisation.approval.ApprovalQuestion;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
@@ -39,7 +39,7 @@ public class NfcTagService implements ApprovalHandler {
 
     public record Asked(String approval) implements Outcome {}
 
-    public record NotAsked(Refusal refusal) implements Outcome {}
+    public record NotAsked(MovementRefusal refusal) implements Outcome {}
 
     /**
      * Items for which a set-up file was written.
@@ -47,7 +47,7 @@ public class NfcTagService implements ApprovalHandler {
      * @param id of the job that wrote it
      * @param tapped how many of the items have had a valid tap
      */
-    public record TagRange(String id, Selection.Range items, long createdAt, boolean withdrawn, long tapped) {}
+    public record TagRange(String id, GoodsSelection.Range items, long createdAt, boolean withdrawn, long tapped) {}
 
     private final UnitOfWork unitOfWork;
     private final CodeLookup codeLookup;
@@ -70,21 +70,21 @@ public class NfcTagService implements ApprovalHandler {
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    public Outcome ask(Selection.Range items) {
+    public Outcome ask(GoodsSelection.Range items) {
         OrganisationId brand = unitOfWork.user().organisation();
         Optional<IssuedBatch> batch = codeLookup
                 .findBatch(AsciiColumn.searchValue(items.ref()))
                 .filter(first -> first.brand().equals(brand));
         if (batch.isEmpty()) {
-            return new NotAsked(new Refusal("", "capture.unknown-batch"));
+            return new NotAsked(new MovementRefusal("", "capture.unknown-batch"));
         } else if (items.first() < 0
                 || items.last() < items.first()
                 || items.last() >= batch.get().batchCount()) {
-            return new NotAsked(new Refusal("", "capture.range"));
+            return new NotAsked(new MovementRefusal("", "capture.range"));
         }
         int count = items.last() - items.first() + 1;
         if (count > ITEMS_MAX) {
-            return new NotAsked(new Refusal("", "tags.too-many").withArguments(ITEMS_MAX));
+            return new NotAsked(new MovementRefusal("", "tags.too-many").withArguments(ITEMS_MAX));
         }
         String ref = batch.get().ref();
         CanonicalJson content =
@@ -109,7 +109,7 @@ public class NfcTagService implements ApprovalHandler {
     public boolean withdraw(String id) {
         RequestOrigin.requireRecentFactor();
         return unitOfWork.inTransaction(() -> {
-            Optional<Selection.Range> items = tagRangeRepository.itemsOf(id);
+            Optional<GoodsSelection.Range> items = tagRangeRepository.itemsOf(id);
             items.ifPresent(range -> tagRangeRepository.withdrawWithin(range, unitOfWork.now()));
             return items.isPresent();
         });
@@ -126,7 +126,7 @@ public class NfcTagService implements ApprovalHandler {
     }
 
     @Override
-    public Execution execute(SignedIn decider, ApprovalRequest request) {
+    public Execution execute(SignedInUser decider, ApprovalRequest request) {
         Job job = jobService.start(new JobRequest(
                 kind(), request.subject(), request.content(), request.content().whole("count")));
         return new Executed("job:" + job.id());

@@ -68,7 +68,7 @@ class TagFileJob implements JobHandler {
                 .open(brand, CodePurpose.TAG_FILE, ref, last - first + 1L)
                 .orElseThrow();
         String gtin = revealed.batch().gtin().value();
-        Function<Code, TagContent> content = code -> new TagContent(site.digitalLink(gtin, code.value()));
+        Function<Code, NfcTagContent> content = code -> new NfcTagContent(site.digitalLink(gtin, code.value()));
         List<Code> codes = revealed.codes(IntStream.rangeClosed(first, last));
         if (!content.apply(codes.getFirst()).fitsOnChip()) {
             return new JobResult.NotDone("tags.address-too-long", site.host());
@@ -79,7 +79,7 @@ class TagFileJob implements JobHandler {
             out.write(HEADER.getBytes(StandardCharsets.US_ASCII));
             for (int done = 0; done < codes.size(); done++) {
                 Code code = codes.get(done);
-                out.write(line(first + done, code, content.apply(code), new TagKeys(secret, code)));
+                out.write(line(first + done, code, content.apply(code), new NfcTagKeys(secret, code)));
                 run.progress(done, codes.size());
             }
         }
@@ -92,7 +92,7 @@ class TagFileJob implements JobHandler {
         return new JobResult.Finished(Optional.of(result.written(name, "text/csv", codes.size())), ref);
     }
 
-    private static byte[] line(int item, Code code, TagContent content, TagKeys keys) {
+    private static byte[] line(int item, Code code, NfcTagContent content, NfcTagKeys keys) {
         List<String> cells = new ArrayList<>(List.of(
                 String.valueOf(item),
                 code.value(),
@@ -101,7 +101,7 @@ class TagFileJob implements JobHandler {
                 String.valueOf(content.macOffset()),
                 content.ndefFile(),
                 content.fileSettings()));
-        for (int number = 0; number < TagKeys.KEYS; number++) {
+        for (int number = 0; number < NfcTagKeys.KEYS; number++) {
             cells.add(HexFormat.of().withUpperCase().formatHex(keys.key(number)));
         }
         return (String.join(",", cells) + "\r\n").getBytes(StandardCharsets.US_ASCII);

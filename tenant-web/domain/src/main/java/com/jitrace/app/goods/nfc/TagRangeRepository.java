@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.nfc;
 
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.listing.ListQuery;
@@ -73,12 +73,12 @@ class TagRangeRepository {
         return where(SqlList.inOrder("id", ids));
     }
 
-    Optional<Selection.Range> itemsOf(String id) {
+    Optional<GoodsSelection.Range> itemsOf(String id) {
         return Sql.of("SELECT ref, first_index, last_index FROM tag_range WHERE id = ?", Sql.ascii(id))
                 .first(session, TagRangeRepository::items);
     }
 
-    void withdrawWithin(Selection.Range items, long now) {
+    void withdrawWithin(GoodsSelection.Range items, long now) {
         Sql.of(
                         "UPDATE tag_range SET withdrawn_at = ? WHERE withdrawn_at = 0 AND ref = ? AND first_index >= ? AND last_index <= ?",
                         changeTime(now),
@@ -103,7 +103,7 @@ class TagRangeRepository {
                                 row.getLong("tapped")));
     }
 
-    private static Selection.Range items(ResultSet row) throws SQLException {
-        return new Selection.Range(row.getString("ref"), row.getInt("first_index"), row.getInt("last_index"));
+    private static GoodsSelection.Range items(ResultSet row) throws SQLException {
+        return new GoodsSelection.Range(row.getString("ref"), row.getInt("first_index"), row.getInt("last_index"));
     }
 }

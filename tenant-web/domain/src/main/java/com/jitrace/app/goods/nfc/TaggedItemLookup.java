@@ -59,8 +59,8 @@ public class TaggedItemLookup {
         return codeLookup.locate(code).filter(this::contains);
     }
 
-    public TagKeys keys(IssuedItem item) {
-        return new TagKeys(
+    public NfcTagKeys keys(IssuedItem item) {
+        return new NfcTagKeys(
                 codeRevealService
                         .open(item.brand(), CodePurpose.TAP_CHECK, item.ref(), 1)
                         .orElseThrow()

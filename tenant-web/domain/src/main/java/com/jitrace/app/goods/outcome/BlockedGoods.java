@@ -8,8 +8,8 @@ import java.util.List;
  * @param other a party's id, a unit, the day of expiry or the reason of a recall, for the message; or ""
  * @param remedy what to do with recalled goods, or ""
  */
-public record BlockedGoods(BlockReason why, NamedGoods goods, String other, String remedy) {
-    public static BlockedGoods of(BlockReason why, NamedGoods goods, String other) {
+public record BlockedGoods(MovementBlockReason why, ItemRangeOrUnit goods, String other, String remedy) {
+    public static BlockedGoods of(MovementBlockReason why, ItemRangeOrUnit goods, String other) {
         return new BlockedGoods(why, goods, other, "");
     }
 
@@ -28,14 +28,15 @@ public record BlockedGoods(BlockReason why, NamedGoods goods, String other, Stri
     }
 
     public BlockedGoods and(BlockedGoods next) {
-        return new BlockedGoods(why, NamedGoods.items(goods.ref(), goods.first(), next.goods.last()), other, remedy);
+        return new BlockedGoods(
+                why, ItemRangeOrUnit.items(goods.ref(), goods.first(), next.goods.last()), other, remedy);
     }
 
-    public static List<Refusal> refusals(List<BlockedGoods> all) {
+    public static List<MovementRefusal> refusals(List<BlockedGoods> all) {
         return all.stream().map(BlockedGoods::refusal).toList();
     }
 
-    public Refusal refusal() {
-        return new Refusal(goods.toString(), why.code(), java.util.Optional.of(this));
+    public MovementRefusal refusal() {
+        return new MovementRefusal(goods.toString(), why.code(), java.util.Optional.of(this));
     }
 }

@@ -15,7 +15,11 @@ public sealed interface RecordingResult {
      * @param findings warnings and notes of industry packs
      */
     record Waiting(
-            List<Long> outboxIds, int items, Optional<Unit> unit, List<NamedGoods> leftOut, List<PackFinding> findings)
+            List<Long> outboxIds,
+            int items,
+            Optional<Unit> unit,
+            List<ItemRangeOrUnit> leftOut,
+            List<PackFinding> findings)
             implements RecordingResult {
         public Waiting(List<Long> outboxIds, int items, Optional<Unit> unit) {
             this(outboxIds, items, unit, List.of(), List.of());
@@ -30,7 +34,7 @@ public sealed interface RecordingResult {
             leftOut = List.copyOf(leftOut);
         }
 
-        public Waiting without(List<NamedGoods> goods) {
+        public Waiting without(List<ItemRangeOrUnit> goods) {
             return new Waiting(outboxIds, items, unit, goods, findings);
         }
 
@@ -47,7 +51,7 @@ public sealed interface RecordingResult {
     record Unit(String id, String label) {}
 
     /** Nothing was recorded. */
-    record NotRecorded(List<Refusal> refusals) implements RecordingResult {
+    record NotRecorded(List<MovementRefusal> refusals) implements RecordingResult {
         public NotRecorded {
             refusals = List.copyOf(refusals);
         }

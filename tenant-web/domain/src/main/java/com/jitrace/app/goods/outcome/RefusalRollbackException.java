@@ -6,13 +6,13 @@ import java.util.List;
 public final class RefusalRollbackException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final transient List<Refusal> refusals;
+    private final transient List<MovementRefusal> refusals;
 
-    public RefusalRollbackException(List<Refusal> refusals) {
+    public RefusalRollbackException(List<MovementRefusal> refusals) {
         this.refusals = refusals;
     }
 
-    public List<Refusal> refusals() {
+    public List<MovementRefusal> refusals() {
         return refusals;
     }
 }

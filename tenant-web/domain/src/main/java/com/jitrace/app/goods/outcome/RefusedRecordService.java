@@ -49,7 +49,7 @@ public class RefusedRecordService {
     }
 
     /** @param some whether the finding concerns some of several goods; otherwise there is only one */
-    public record Said(Finding finding, NamedGoods goods, boolean some) {}
+    public record Said(Finding finding, ItemRangeOrUnit goods, boolean some) {}
 
     private final Databases databases;
 
@@ -94,23 +94,25 @@ public class RefusedRecordService {
         return Optional.empty();
     }
 
-    private static Optional<NamedGoods> goods(Statement statement) {
+    private static Optional<ItemRangeOrUnit> goods(Statement statement) {
         if (statement instanceof Movement movement) {
             return movement.goods() instanceof Goods.Loose loose
                     ? Optional.of(stretch(loose.items()))
-                    : Optional.of(NamedGoods.unit(((Goods.OfUnit) movement.goods()).unit()));
+                    : Optional.of(ItemRangeOrUnit.unit(((Goods.OfUnit) movement.goods()).unit()));
         } else if (statement instanceof Packing packing) {
             return packing.contents().items().isEmpty()
-                    ? Optional.of(NamedGoods.unit(packing.contents().units().get(0)))
+                    ? Optional.of(
+                            ItemRangeOrUnit.unit(packing.contents().units().get(0)))
                     : Optional.of(stretch(packing.contents().items()));
         }
         return Optional.empty();
     }
 
     /** The range from the first to the last item of the first batch. */
-    private static NamedGoods stretch(List<BatchItems> items) {
+    private static ItemRangeOrUnit stretch(List<BatchItems> items) {
         Ranges ranges = items.get(0).ranges();
-        return NamedGoods.items(items.get(0).batch(), ranges.ranges().get(0).first(), ranges.last());
+        return ItemRangeOrUnit.items(
+                items.get(0).batch(), ranges.ranges().get(0).first(), ranges.last());
     }
 
     private Said labelled(Said said) {
@@ -118,7 +120,7 @@ public class RefusedRecordService {
                 ? said
                 : new Said(
                         said.finding(),
-                        NamedGoods.unit(unitLabelRepository
+                        ItemRangeOrUnit.unit(unitLabelRepository
                                 .sscc(said.goods().unit())
                                 .orElse(said.goods().unit())),
                         said.some());

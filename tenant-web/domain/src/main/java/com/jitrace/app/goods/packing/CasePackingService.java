@@ -2,11 +2,11 @@ package com.jitrace.app.goods.packing;
 
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
-import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -32,7 +32,7 @@ public class CasePackingService {
      * @param each items in a case; the last case may have fewer
      * @param pallet whether the cases are put on a new pallet
      */
-    public record Line(Selection.Range items, String lot, int each, boolean pallet) {
+    public record Line(GoodsSelection.Range items, String lot, int each, boolean pallet) {
         int cases() {
             return each < 1 ? 0 : (items.last() - items.first()) / each + 1;
         }
@@ -48,7 +48,7 @@ public class CasePackingService {
     public record Packed(int items, int cases, String pallet) implements Outcome {}
 
     /** An obstacle was found, and no case was packed. */
-    public record Stopped(List<Refusal> refusals) implements Outcome {}
+    public record Stopped(List<MovementRefusal> refusals) implements Outcome {}
 
     private final MovementService movementService;
     private final CaseFiller caseFiller;
@@ -61,7 +61,7 @@ public class CasePackingService {
 
     public Outcome pack(Line line, Optional<PlaceInput> where) {
         if (line.cases() < 1 || line.cases() > CASES_MAX) {
-            return new Stopped(List.of(new Refusal("", "cases.size")));
+            return new Stopped(List.of(new MovementRefusal("", "cases.size")));
         }
         RecordingResult released = line.lot().isBlank()
                 ? movementService.record(new ReleaseGoods(line.items(), where))
@@ -72,7 +72,7 @@ public class CasePackingService {
             }
             if (!line.lot().isBlank()) {
                 return new Stopped(
-                        Stream.concat(not.refusals().stream(), Stream.of(new Refusal("", "cases.lot-too-late")))
+                        Stream.concat(not.refusals().stream(), Stream.of(new MovementRefusal("", "cases.lot-too-late")))
                                 .toList());
             }
         }
@@ -83,7 +83,7 @@ public class CasePackingService {
     private static boolean isReleased(RecordingResult.NotRecorded not) {
         return not.refusals().stream()
                 .allMatch(refusal -> refusal.blocked()
-                        .filter(one -> one.why() == BlockReason.RELEASED)
+                        .filter(one -> one.why() == MovementBlockReason.RELEASED)
                         .isPresent());
     }
 }

@@ -2,29 +2,29 @@ package com.jitrace.app.goods.packing;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
+import com.jitrace.app.goods.fileimport.ImportStepReporter;
 import com.jitrace.app.goods.fileimport.ReleaseColumns;
 import com.jitrace.app.goods.fileimport.StatedGoodsValidator;
 import com.jitrace.app.goods.fileimport.StatedLotValidator;
-import com.jitrace.app.goods.fileimport.StepReport;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.recording.PlaceOption;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.recording.ImportPlaceOption;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportRowChange;
+import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
 import com.jitrace.app.organisation.importing.Importer;
-import com.jitrace.app.organisation.importing.RowChange;
-import com.jitrace.app.organisation.importing.RowChange.RowEffect;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -80,12 +80,12 @@ public class LineImporter implements Importer {
 
     @Override
     public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
-        return TableKind.of(ROWS_MAX, LineFile.FIELDS).read(bytes);
+        return ImportTableLimits.of(ROWS_MAX, PackingLineFile.FIELDS).read(bytes);
     }
 
     @Override
-    public List<FileField> fields(Table table, ImportOptions options) {
-        return LineFile.FIELDS;
+    public List<ImportField> fields(Table table, ImportOptions options) {
+        return PackingLineFile.FIELDS;
     }
 
     @Override
@@ -94,12 +94,12 @@ public class LineImporter implements Importer {
     }
 
     @Override
-    public Writer check(FileCheck check) throws UnreadableTableException {
-        List<PackedItem> items = new LineFile(
+    public Writer check(ImportFileCheck check) throws UnreadableTableException {
+        List<PackedItem> items = new PackingLineFile(
                         check,
                         packingRuleChecker.read(check.file()
                                 .rows()
-                                .map(row -> row.text(LineFile.CODE))
+                                .map(row -> row.text(PackingLineFile.CODE))
                                 .toList()))
                 .items();
         if (items.isEmpty() && check.isGood()) {
@@ -120,7 +120,7 @@ public class LineImporter implements Importer {
         PackingRuleChecker.Plan plan = packingRuleChecker.ofItems(
                 items.stream().filter(item -> !check.hasFault(item.line())).toList(),
                 own,
-                PlaceOption.in(check.options()));
+                ImportPlaceOption.in(check.options()));
         report(items, plan, check);
         check.setFact(CASES, cases.size());
         return run -> movementService.record(
@@ -128,14 +128,14 @@ public class LineImporter implements Importer {
                 write -> run.whole(() -> {
                     Optional<String> taken = takenMeanwhile(cases, before);
                     if (taken.isPresent()) {
-                        return SaveResult.NotStored.of(LineFile.CASE, "line.number-in-use", taken.get());
+                        return SaveResult.NotStored.of(PackingLineFile.CASE, "line.number-in-use", taken.get());
                     }
                     stated.store();
-                    return StepReport.outcome(write.get());
+                    return ImportStepReporter.outcome(write.get());
                 }));
     }
 
-    private static void report(List<PackedItem> items, PackingRuleChecker.Plan plan, FileCheck check) {
+    private static void report(List<PackedItem> items, PackingRuleChecker.Plan plan, ImportFileCheck check) {
         plan.refusals()
                 .forEach((line, refusal) ->
                         check.fault(FieldFault.worded(fieldOf(refusal), refusal.publicCode(), refusal::sentence)
@@ -144,10 +144,11 @@ public class LineImporter implements Importer {
                 item.line(),
                 RowEffect.ADD,
                 () -> ReleaseColumns.describe(
-                        RowChange.of(LabelText.shown(check.file().cell(item.line(), LineFile.CODE), Code::inFives))
-                                .with(LineFile.CASE, item.inCase().value())
+                        ImportRowChange.of(ScannedLabelText.shown(
+                                        check.file().cell(item.line(), PackingLineFile.CODE), Code::inFives))
+                                .with(PackingLineFile.CASE, item.inCase().value())
                                 .with(
-                                        LineFile.PALLET,
+                                        PackingLineFile.PALLET,
                                         item.pallet().map(UnitNumber::value).orElse("")),
                         item.release())));
         check.addFindings(plan.steps().findings());
@@ -160,12 +161,14 @@ public class LineImporter implements Importer {
                         .count());
     }
 
-    private static String fieldOf(Refusal refusal) {
+    private static String fieldOf(MovementRefusal refusal) {
         return switch (refusal.code()) {
-            case "line.number-in-use" -> LineFile.CASE;
+            case "line.number-in-use" -> PackingLineFile.CASE;
             case "line.other-lot" -> ReleaseColumns.LOT;
             default ->
-                refusal.blocked().filter(one -> !one.goods().isItems()).isPresent() ? LineFile.PALLET : LineFile.CODE;
+                refusal.blocked().filter(one -> !one.goods().isItems()).isPresent()
+                        ? PackingLineFile.PALLET
+                        : PackingLineFile.CODE;
         };
     }
 
@@ -180,7 +183,8 @@ public class LineImporter implements Importer {
     /** Each stored row is its line, followed by the cells; only the lot can have commas. */
     @Override
     public Table adopt(CanonicalJson parameters) {
-        List<String> header = List.of(LineFile.CODE, LineFile.CASE, LineFile.PALLET, ReleaseColumns.LOT);
+        List<String> header =
+                List.of(PackingLineFile.CODE, PackingLineFile.CASE, PackingLineFile.PALLET, ReleaseColumns.LOT);
         List<List<String>> rows = packingFileRepository.content(parameters.text("file")).stream()
                 .flatMap(String::lines)
                 .map(row -> List.of(row.split(",", header.size() + 1)))

@@ -7,12 +7,12 @@ import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.Step;
-import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
-import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.selection.VisibleCodeReader;
 import com.jitrace.app.goods.unit.UnitNumber;
@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 class PackingRuleChecker {
 
     /** @param refusals by the line of their goods; the steps can be recorded if there is none */
-    record Plan(CheckedSteps steps, Map<Integer, Refusal> refusals) {}
+    record Plan(CheckedSteps steps, Map<Integer, MovementRefusal> refusals) {}
 
     private final UnitOfWork unitOfWork;
     private final VisibleCodeReader visibleCodeReader;
@@ -73,7 +73,10 @@ class PackingRuleChecker {
         String any = station.items().isEmpty()
                 ? station.cases().getFirst().value()
                 : station.items().getFirst().value();
-        return resolver.resolve(unitOfWork.user().organisation(), new Selection.Codes(List.of(any))).shares().stream()
+        return resolver
+                .resolve(unitOfWork.user().organisation(), new GoodsSelection.Codes(List.of(any)))
+                .shares()
+                .stream()
                 .findFirst()
                 .map(share -> share.party().tenant());
     }
@@ -92,20 +95,20 @@ class PackingRuleChecker {
      * @param own from {@link #ownItems}
      */
     Plan ofItems(List<PackedItem> items, Map<Code, IssuedItem> own, Optional<PlaceInput> where) {
-        Map<Integer, Refusal> refusals = new TreeMap<>();
+        Map<Integer, MovementRefusal> refusals = new TreeMap<>();
         Set<String> taken = inUse(items.stream().map(PackedItem::inCase));
         for (PackedItem item : items) {
             if (taken.contains(item.inCase().value())) {
                 refusals.put(item.line(), numberInUse(item.inCase()));
             } else if (!own.containsKey(item.code())) {
-                refusals.put(item.line(), new Refusal(item.code().value(), "line.not-own"));
+                refusals.put(item.line(), new MovementRefusal(item.code().value(), "line.not-own"));
             }
         }
         List<PackedItem> open = items.stream()
                 .filter(item -> !refusals.containsKey(item.line()))
                 .toList();
-        CheckedSteps checked = new LineSteps(open, own, where).check(movementService::check);
-        Map<Integer, Refusal> ofRules = refusals(checked);
+        CheckedSteps checked = new PackingLineSteps(open, own, where).check(movementService::check);
+        Map<Integer, MovementRefusal> ofRules = refusals(checked);
         open.forEach(item -> Optional.ofNullable(ofRules.get(item.line()))
                 .ifPresent(refusal -> refusals.put(item.line(), aboutOne(refusal, item.code()))));
         return new Plan(checked, refusals);
@@ -114,47 +117,51 @@ class PackingRuleChecker {
     /** Recorded cases onto a pallet; a case's line is its place in the list, from 1. */
     Plan ofCases(List<UnitNumber> cases, UnitNumber pallet, Optional<PlaceInput> where) {
         CheckedSteps packing = movementService.check(IntStream.range(0, cases.size())
-                .mapToObj(at -> LineSteps.onPallet(at + 1, cases.get(at), pallet, where))
+                .mapToObj(at -> PackingLineSteps.onPallet(at + 1, cases.get(at), pallet, where))
                 .toList());
         return new Plan(packing, new TreeMap<>(refusals(packing)));
     }
 
     /** Why one item cannot be packed, before its case has a number. A station releases only with its own lot. */
-    Optional<Refusal> ofItem(IssuedItem item, Action.Release release, String lot, Optional<PlaceInput> where) {
+    Optional<MovementRefusal> ofItem(IssuedItem item, Action.Release release, String lot, Optional<PlaceInput> where) {
 
-        Selection one = Selection.Found.of(item);
+        GoodsSelection one = GoodsSelection.Found.of(item);
         Action anyCase = new Action.Pack(unitOfWork.newId(), Action.Pack.Target.NEW, Optional.empty(), false);
         CheckedSteps checked =
                 movementService.check(List.of(new Step(1, release, one, where), new Step(1, anyCase, one, where)));
-        List<Refusal> refusals = new ArrayList<>(refusals(checked).values());
+        List<MovementRefusal> refusals = new ArrayList<>(refusals(checked).values());
         if (checked.refused().isEmpty() && lot.isEmpty()) {
             release.lot()
-                    .ifPresent(printed -> refusals.add(new Refusal("", "line.lot-on-label").withArguments(printed)));
+                    .ifPresent(printed ->
+                            refusals.add(new MovementRefusal("", "line.lot-on-label").withArguments(printed)));
         }
         return refusals.stream().findFirst().map(refusal -> aboutOne(refusal, item.code()));
     }
 
-    static Refusal numberInUse(UnitNumber number) {
-        return new Refusal(number.value(), "line.number-in-use").withArguments(number.value());
+    static MovementRefusal numberInUse(UnitNumber number) {
+        return new MovementRefusal(number.value(), "line.number-in-use").withArguments(number.value());
     }
 
     /** An item that is released already is only packed, unless the line names a lot that the record does not have for it. */
-    private Map<Integer, Refusal> refusals(CheckedSteps checked) {
+    private Map<Integer, MovementRefusal> refusals(CheckedSteps checked) {
         Map<Boolean, List<CheckedSteps.RefusedStep>> released = checked.refused().stream()
-                .collect(Collectors.partitioningBy(one -> one.refusal().code().equals(BlockReason.RELEASED.code())));
-        Map<Integer, Refusal> refusals = new HashMap<>();
+                .collect(Collectors.partitioningBy(
+                        one -> one.refusal().code().equals(MovementBlockReason.RELEASED.code())));
+        Map<Integer, MovementRefusal> refusals = new HashMap<>();
         released.getOrDefault(false, List.of())
                 .forEach(one -> refusals.putIfAbsent(one.step().row(), one.refusal()));
         Map<List<String>, BitSet> itemsOfLots = new HashMap<>();
         for (CheckedSteps.RefusedStep one : released.getOrDefault(true, List.of())) {
-            IssuedItem item = ((Selection.Found) one.step().goods()).items().getFirst();
+            IssuedItem item =
+                    ((GoodsSelection.Found) one.step().goods()).items().getFirst();
             ((Action.Release) one.step().action())
                     .lot()
                     .filter(lot -> !itemsOfLots
                             .computeIfAbsent(List.of(item.ref(), lot), key -> inLot(item, lot))
                             .get(item.index()))
                     .ifPresent(lot -> refusals.putIfAbsent(
-                            one.step().row(), new Refusal(label(item.code()), "line.other-lot").withArguments(lot)));
+                            one.step().row(),
+                            new MovementRefusal(label(item.code()), "line.other-lot").withArguments(lot)));
         }
         return refusals;
     }
@@ -173,18 +180,18 @@ class PackingRuleChecker {
     }
 
     /** The rules speak of ranges of item numbers, which no label shows. */
-    private Refusal aboutOne(Refusal refusal, Code code) {
+    private MovementRefusal aboutOne(MovementRefusal refusal, Code code) {
         return refusal.blocked()
                 .filter(blocked -> blocked.goods().isItems())
                 .map(blocked -> new BlockedGoods(
                         blocked.why(),
-                        NamedGoods.items(
+                        ItemRangeOrUnit.items(
                                 code.ref(),
                                 blocked.goods().first(),
                                 blocked.goods().first()),
                         blocked.other(),
                         blocked.remedy()))
-                .map(one -> new Refusal(
+                .map(one -> new MovementRefusal(
                         label(code), refusal.code(), Optional.of(one), refusal.region(), refusal.arguments()))
                 .orElse(refusal);
     }

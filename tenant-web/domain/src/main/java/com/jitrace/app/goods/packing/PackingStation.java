@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.packing;
 
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.recording.PlaceInput;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param closed the last cases and pallets, newest first
  */
 public record PackingStation(
-        Setup setup, Awaited awaits, List<Code> items, LotDays days, List<UnitNumber> cases, List<UnitNumber> closed) {
+        Setup setup, Awaited awaits, List<Code> items, LotDates days, List<UnitNumber> cases, List<UnitNumber> closed) {
     static final int ITEMS_PER_CASE_MAX = 500;
     static final int CASES_PER_PALLET_MAX = 500;
 
@@ -56,7 +56,7 @@ public record PackingStation(
         return holding(now, cases, closed);
     }
 
-    PackingStation withDays(LotDays now) {
+    PackingStation withDays(LotDates now) {
         return new PackingStation(setup, awaits, items, now, cases, closed);
     }
 
@@ -88,7 +88,7 @@ public record PackingStation(
 
     private PackingStation holding(List<Code> newItems, List<UnitNumber> newCases, List<UnitNumber> newClosed) {
         PackingStation open = new PackingStation(
-                setup, Awaited.ITEM, newItems, newItems.isEmpty() ? LotDays.NONE : days, newCases, newClosed);
+                setup, Awaited.ITEM, newItems, newItems.isEmpty() ? LotDates.NONE : days, newCases, newClosed);
         boolean full = newItems.size() == setup.itemsPerCase()
                 || (!newCases.isEmpty() && newCases.size() == setup.casesPerPallet());
         return full ? open.closing() : open;

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.packing;
 
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -47,9 +47,9 @@ class PackingStationRepository {
                                 setup.where().map(PlaceInput::city).orElse(""),
                                 station.awaits().name(),
                                 joined(station.items(), Code::value),
-                                LotDays.text(station.days().made()),
-                                LotDays.text(station.days().expires()),
-                                LotDays.text(station.days().bestBefore()),
+                                LotDates.text(station.days().made()),
+                                LotDates.text(station.days().expires()),
+                                LotDates.text(station.days().bestBefore()),
                                 joined(station.cases(), UnitNumber::value),
                                 joined(station.closed(), UnitNumber::value),
                                 now))
@@ -70,7 +70,7 @@ class PackingStationRepository {
                         PlaceInput.read(row.getString("region"), row.getString("city"))),
                 PackingStation.Awaited.valueOf(row.getString("awaits")),
                 split(row.getString("items"), Code::new),
-                LotDays.of(row.getString("made_on"), row.getString("expires_on"), row.getString("best_before")),
+                LotDates.of(row.getString("made_on"), row.getString("expires_on"), row.getString("best_before")),
                 split(row.getString("cases"), UnitNumber::new),
                 split(row.getString("closed"), UnitNumber::new));
     }

@@ -2,15 +2,15 @@ package com.jitrace.app.goods.packing;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.code.LabelText;
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.code.ScannedLabelText;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.MovementRoles;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.movement.step.LabelledRelease;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.movement.step.LabelLotDateReader;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.account.Allowed;
@@ -69,7 +69,7 @@ public class ScanPackingService {
         return station.items().stream().map(packingRuleChecker::label).toList();
     }
 
-    public List<Refusal> start(PackingStation.Setup setup) {
+    public List<MovementRefusal> start(PackingStation.Setup setup) {
         if (!movementRoles.allow(Act.RELEASE)) {
             return refused("line.no-right");
         } else if (setup.itemsPerCase() < 1
@@ -89,14 +89,14 @@ public class ScanPackingService {
             packingStationRepository.store(
                     unitOfWork.user().accountId(),
                     new PackingStation(
-                            setup, PackingStation.Awaited.ITEM, List.of(), LotDays.NONE, List.of(), List.of()),
+                            setup, PackingStation.Awaited.ITEM, List.of(), LotDates.NONE, List.of(), List.of()),
                     unitOfWork.now());
             return List.of();
         });
     }
 
     /** Takes an item's code, or the label of the case or pallet that is full. */
-    public List<Refusal> scan(String text) {
+    public List<MovementRefusal> scan(String text) {
         return atStation(station -> {
             if (station.awaits() == PackingStation.Awaited.ITEM) {
                 return Sscc.isMeant(text) ? refused("line.item-awaited") : add(station, text);
@@ -110,14 +110,14 @@ public class ScanPackingService {
     }
 
     /** Closes the open case although it is not full or, without one, the pallet. */
-    public List<Refusal> close() {
+    public List<MovementRefusal> close() {
         return atStation(station -> station.items().isEmpty() && station.cases().isEmpty()
                 ? refused("line.nothing-open")
                 : advance(station, station.closing(), List.of()));
     }
 
     /** Takes back an early closing, or else the last item of the open case. */
-    public List<Refusal> undo() {
+    public List<MovementRefusal> undo() {
         return atStation(station -> {
             List<Code> items = station.items();
             PackingStation reopened = station.withItems(items);
@@ -138,14 +138,14 @@ public class ScanPackingService {
         });
     }
 
-    private List<Refusal> add(PackingStation station, String text) {
+    private List<MovementRefusal> add(PackingStation station, String text) {
         Optional<Code> code =
                 Optional.ofNullable(packingRuleChecker.read(List.of(text)).get(text));
         if (code.isEmpty() && packingRuleChecker.isAmbiguous(text)) {
             return refused("capture.ambiguous");
         } else if (code.isEmpty()) {
             boolean keyboard = !packingRuleChecker
-                    .ownItems(LabelText.onOtherKeyboards(text))
+                    .ownItems(ScannedLabelText.onOtherKeyboards(text))
                     .isEmpty();
             return refused(keyboard ? "capture.keyboard" : "capture.mistyped");
         } else if (station.items().contains(code.get())) {
@@ -164,10 +164,10 @@ public class ScanPackingService {
                 && own.values().stream().anyMatch(other -> !other.productId().equals(item.productId()))) {
             return refused("line.other-product");
         }
-        List<Refusal> ofLabel = new ArrayList<>();
-        Action.Release release = LabelledRelease.of(station.release(), LabelText.of(text), ofLabel::add);
+        List<MovementRefusal> ofLabel = new ArrayList<>();
+        Action.Release release = LabelLotDateReader.of(station.release(), ScannedLabelText.of(text), ofLabel::add);
         // without a lot, a case can mix released items of several lots
-        PackingStation next = station.withItems(codes).withDays(setup.lot().isEmpty() ? LotDays.NONE : release.days());
+        PackingStation next = station.withItems(codes).withDays(setup.lot().isEmpty() ? LotDates.NONE : release.days());
         return ofLabel.stream()
                 .findFirst()
                 .or(() -> packingRuleChecker.ofItem(item, release, setup.lot(), setup.where()))
@@ -175,7 +175,7 @@ public class ScanPackingService {
                 .orElseGet(() -> advance(station, next, List.of()));
     }
 
-    private List<Refusal> label(PackingStation station, UnitNumber number) {
+    private List<MovementRefusal> label(PackingStation station, UnitNumber number) {
         if (!packingRuleChecker.inUse(Stream.of(number)).isEmpty()) {
             return List.of(PackingRuleChecker.numberInUse(number));
         }
@@ -195,7 +195,7 @@ public class ScanPackingService {
         PackingStation rest = isCase
                 ? station.withItems(without(station.items(), plan.refusals().keySet()))
                 : station.withCases(without(station.cases(), plan.refusals().keySet()));
-        List<Refusal> notStored = advance(station, rest, List.of());
+        List<MovementRefusal> notStored = advance(station, rest, List.of());
         return notStored.isEmpty()
                 ? Stream.concat(plan.refusals().values().stream(), refused("line.take-out").stream())
                         .toList()
@@ -210,10 +210,10 @@ public class ScanPackingService {
     }
 
     /** Stores the next state together with its records, and then numbers a unit that has become full. */
-    private List<Refusal> advance(PackingStation from, PackingStation to, List<CheckedSteps> lists) {
-        List<Refusal> refusals = movementService.recordAll(lists, () -> {
+    private List<MovementRefusal> advance(PackingStation from, PackingStation to, List<CheckedSteps> lists) {
+        List<MovementRefusal> refusals = movementService.recordAll(lists, () -> {
             if (!packingStationRepository.lock(unitOfWork.user().accountId()).equals(Optional.of(from))) {
-                return Optional.of(new Refusal("", "line.two-scanners"));
+                return Optional.of(new MovementRefusal("", "line.two-scanners"));
             }
             packingStationRepository.store(unitOfWork.user().accountId(), to, unitOfWork.now());
             return Optional.empty();
@@ -230,11 +230,11 @@ public class ScanPackingService {
                 .orElseGet(() -> refused("line.no-numbers"));
     }
 
-    private List<Refusal> atStation(Function<PackingStation, List<Refusal>> step) {
+    private List<MovementRefusal> atStation(Function<PackingStation, List<MovementRefusal>> step) {
         return station().map(step).orElseGet(() -> refused("line.not-started"));
     }
 
-    private static List<Refusal> refused(String code, Object... arguments) {
-        return List.of(new Refusal("", code).withArguments(arguments));
+    private static List<MovementRefusal> refused(String code, Object... arguments) {
+        return List.of(new MovementRefusal("", code).withArguments(arguments));
     }
 }

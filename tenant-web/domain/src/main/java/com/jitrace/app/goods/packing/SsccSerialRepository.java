@@ -17,11 +17,11 @@ class SsccSerialRepository {
         this.session = session;
     }
 
-    Optional<SsccSerial> lock(String id) {
-        return RowLocks.lock(session, SsccSerial.class, id);
+    Optional<SsccCounter> lock(String id) {
+        return RowLocks.lock(session, SsccCounter.class, id);
     }
 
-    void insert(SsccSerial ssccSerial) {
+    void insert(SsccCounter ssccSerial) {
         session.persist(ssccSerial);
     }
 }

@@ -81,9 +81,9 @@ public class SsccService {
     }
 
     private Optional<Sscc> next(String prefix) {
-        SsccSerial serial = ssccSerialRepository.lock(prefix).orElse(null);
+        SsccCounter serial = ssccSerialRepository.lock(prefix).orElse(null);
         if (serial == null) {
-            serial = new SsccSerial(prefix);
+            serial = new SsccCounter(prefix);
             ssccSerialRepository.insert(serial);
         }
         int digits = SERIAL_AND_PREFIX_DIGITS - prefix.length();

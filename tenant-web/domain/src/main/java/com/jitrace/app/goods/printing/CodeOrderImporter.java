@@ -8,23 +8,23 @@ import com.jitrace.app.goods.label.LabelProofService;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportRowChange;
+import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
 import com.jitrace.app.organisation.importing.Importer;
-import com.jitrace.app.organisation.importing.RowChange;
-import com.jitrace.app.organisation.importing.RowChange.RowEffect;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.CsvLine;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.FieldFile.FieldRow;
-import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.ImportTableLimits;
+import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.text.BilingualText;
-import com.jitrace.app.text.Sentence;
-import com.jitrace.app.text.WrittenNumber;
+import com.jitrace.app.text.LocalisableMessage;
+import com.jitrace.app.text.NumberParser;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.Writer;
@@ -43,16 +43,16 @@ public class CodeOrderImporter implements Importer {
     private static final String PRODUCT = "gtin";
     private static final String QUANTITY = "quantity";
     private static final String LOT = "lot";
-    private static final List<FileField> FIELDS = List.of(
-            FileField.of(
+    private static final List<ImportField> FIELDS = List.of(
+            ImportField.of(
                             PRODUCT,
                             BilingualText.of("print.gtin-or-sku"),
                             List.of(ColumnHeader.GTIN, ColumnHeader.SKU, ColumnHeader.ARTICLE_NUMBER))
                     .exportedAs("print.gtin-or-sku")
                     .required(),
-            FileField.of(QUANTITY, ColumnHeader.QUANTITY, ColumnHeader.MOVED_QUANTITY)
+            ImportField.of(QUANTITY, ColumnHeader.QUANTITY, ColumnHeader.MOVED_QUANTITY)
                     .required(),
-            FileField.of(LOT, ColumnHeader.LOT));
+            ImportField.of(LOT, ColumnHeader.LOT));
 
     private final CurrentUser user;
     private final ProductCatalogue productCatalogue;
@@ -98,12 +98,12 @@ public class CodeOrderImporter implements Importer {
 
     @Override
     public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
-        return TableKind.of(ROWS_MAX, FIELDS).read(bytes);
+        return ImportTableLimits.of(ROWS_MAX, FIELDS).read(bytes);
     }
 
     /** A lot is printed on labels; codes alone have none. */
     @Override
-    public List<FileField> fields(Table table, ImportOptions options) {
+    public List<ImportField> fields(Table table, ImportOptions options) {
         return FIELDS.stream()
                 .filter(field ->
                         !field.id().equals(LOT) || !options.text("format").isEmpty())
@@ -111,7 +111,7 @@ public class CodeOrderImporter implements Importer {
     }
 
     @Override
-    public Writer check(FileCheck check) throws UnreadableTableException {
+    public Writer check(ImportFileCheck check) throws UnreadableTableException {
         ImportOptions options = check.options();
         Optional<JointCodeOrderService.LabelChoice> labels =
                 options.text("format").isEmpty()
@@ -130,20 +130,20 @@ public class CodeOrderImporter implements Importer {
         } else if (lines.isEmpty() && check.isGood()) {
             check.fault(FieldFault.of(QUANTITY, "print.no-quantity"));
         }
-        check.note(Sentence.of("print.order-sum", count, left));
-        labels.ifPresent(
-                choice -> check.note(Sentence.of("print.order-labels", choice.printerName(), choice.format())));
+        check.note(LocalisableMessage.of("print.order-sum", count, left));
+        labels.ifPresent(choice ->
+                check.note(LocalisableMessage.of("print.order-labels", choice.printerName(), choice.format())));
         return run -> jointCodeOrderService.order(lines, labels, run);
     }
 
     private Optional<JointCodeOrderService.OrderLine> line(
-            FieldRow row, Optional<JointCodeOrderService.LabelChoice> labels, FileCheck check) {
+            FieldRow row, Optional<JointCodeOrderService.LabelChoice> labels, ImportFileCheck check) {
         int count = row.text(QUANTITY).isEmpty()
                 ? 0
-                : WrittenNumber.count(row.text(QUANTITY)).orElse(-1);
+                : NumberParser.count(row.text(QUANTITY)).orElse(-1);
         if (count == 0) {
-            check.row(row.line(), RowEffect.SKIP, () -> RowChange.of(row.text(PRODUCT)));
-            check.noteOnce(Sentence.of("print.row-skipped", row.line()));
+            check.row(row.line(), RowEffect.SKIP, () -> ImportRowChange.of(row.text(PRODUCT)));
+            check.noteOnce(LocalisableMessage.of("print.row-skipped", row.line()));
             return Optional.empty();
         }
         int countMax = labels.map(choice -> choice.format().labelsMax).orElse(CodeOrderService.CODES_MAX);
@@ -159,7 +159,7 @@ public class CodeOrderImporter implements Importer {
                     check.row(
                             row.line(),
                             RowEffect.ADD,
-                            () -> RowChange.of(product.name())
+                            () -> ImportRowChange.of(product.name())
                                     .with(QUANTITY, String.valueOf(count))
                                     .with(LOT, lot));
                     return new JointCodeOrderService.OrderLine(row.line(), product, count, lot, preview);
@@ -167,7 +167,7 @@ public class CodeOrderImporter implements Importer {
                 .filter(line -> !check.hasFault(line.line()));
     }
 
-    private Optional<Product> product(FieldRow row, FileCheck check) {
+    private Optional<Product> product(FieldRow row, ImportFileCheck check) {
         OrganisationId brand = user.required().organisation();
         Optional<Product> product = productCatalogue
                 .withGtin(brand, row.text(PRODUCT))
@@ -181,7 +181,7 @@ public class CodeOrderImporter implements Importer {
     }
 
     /** "" if it cannot be printed. */
-    private static String preview(LabelProof proof, FieldRow row, FileCheck check) {
+    private static String preview(LabelProof proof, FieldRow row, ImportFileCheck check) {
         proof.warnings().forEach(check::note);
         return switch (proof) {
             case LabelProof.Printable fits -> fits.svg();

@@ -1,10 +1,10 @@
 package com.jitrace.app.goods.printing;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Movement;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -28,18 +28,19 @@ class CodeStateSorter {
     }
 
     /** Those of a range with this status on the chain. */
-    Pieces having(String ref, Run.Span span, String status) {
-        return Pieces.of(
-                Run.within(readModelQueries.runs(ref, span.first(), span.last()), span.first(), span.last()).stream()
+    ItemSet having(String ref, ItemStateRun.Span span, String status) {
+        return ItemSet.of(
+                ItemStateRun.within(readModelQueries.runs(ref, span.first(), span.last()), span.first(), span.last())
+                        .stream()
                         .filter(run -> run.state().status().equals(status))
-                        .map(run -> new Pieces.Stretch(ref, run.span()))
+                        .map(run -> new ItemSet.Stretch(ref, run.span()))
                         .toList());
     }
 
     /** The order's codes that were only issued and have no pending record; empty while too many records are pending to tell. */
-    Optional<Pieces> untouched(PrintOrder order) {
+    Optional<ItemSet> untouched(PrintOrder order) {
         return outbox.allOnTheirWay(List.of(), PENDING_ROWS_MAX)
-                .map(rows -> Pieces.ofItems(rows.stream()
+                .map(rows -> ItemSet.ofItems(rows.stream()
                         .flatMap(row -> row.statements().stream())
                         .flatMap(statement ->
                                 statement instanceof Movement movement && movement.goods() instanceof Goods.Loose loose

@@ -3,15 +3,15 @@ package com.jitrace.app.goods.printing;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.movement.StaleRefusalChecker;
-import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
-import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -50,7 +50,7 @@ class ContractReleaseRule implements MovementRule {
     }
 
     @Override
-    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+    public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
         return BlockedGoods.refusals(movement.shares().stream()
                 .filter(share -> !share.own())
                 .flatMap(share ->
@@ -62,31 +62,31 @@ class ContractReleaseRule implements MovementRule {
                 .toList());
     }
 
-    private List<BlockedGoods> blocked(BrandShare share, Pieces scanned) {
-        Pieces named = Pieces.ofItems(share.items());
-        Pieces unseen = printOrderQueries
+    private List<BlockedGoods> blocked(SelectionBrandShare share, ItemSet scanned) {
+        ItemSet named = ItemSet.ofItems(share.items());
+        ItemSet unseen = printOrderQueries
                 .downloadedItems(named.refs(), share.party().id())
                 .stream()
-                .reduce(named.without(scanned), Pieces::without);
-        Pieces seen = named.without(unseen);
-        Pieces used = seen.without(having(seen, ItemState.ISSUED));
-        Pieces cancelled = having(used, ItemState.CANCELLED);
+                .reduce(named.without(scanned), ItemSet::without);
+        ItemSet seen = named.without(unseen);
+        ItemSet used = seen.without(having(seen, ItemState.ISSUED));
+        ItemSet cancelled = having(used, ItemState.CANCELLED);
         return Stream.of(
-                        blocked(unseen, BlockReason.NOT_PRINTED_HERE),
-                        blocked(cancelled, BlockReason.CANCELLED),
-                        blocked(used.without(cancelled), BlockReason.RELEASED))
+                        blocked(unseen, MovementBlockReason.NOT_PRINTED_HERE),
+                        blocked(cancelled, MovementBlockReason.CANCELLED),
+                        blocked(used.without(cancelled), MovementBlockReason.RELEASED))
                 .flatMap(List::stream)
                 .toList();
     }
 
-    private Pieces having(Pieces items, String status) {
-        return Pieces.of(items.items().stream()
+    private ItemSet having(ItemSet items, String status) {
+        return ItemSet.of(items.items().stream()
                         .flatMap(batch -> {
-                            List<Run.Span> spans = Run.Span.of(batch);
+                            List<ItemStateRun.Span> spans = ItemStateRun.Span.of(batch);
                             return codeStateSorter
                                     .having(
                                             batch.batch(),
-                                            new Run.Span(
+                                            new ItemStateRun.Span(
                                                     spans.getFirst().first(),
                                                     spans.getLast().last()),
                                             status)
@@ -97,11 +97,11 @@ class ContractReleaseRule implements MovementRule {
                 .and(items);
     }
 
-    private static List<BlockedGoods> blocked(Pieces items, BlockReason why) {
+    private static List<BlockedGoods> blocked(ItemSet items, MovementBlockReason why) {
         return items.stretches().stream()
                 .map(some -> BlockedGoods.of(
                         why,
-                        NamedGoods.items(
+                        ItemRangeOrUnit.items(
                                 some.ref(), some.span().first(), some.span().last()),
                         ""))
                 .toList();

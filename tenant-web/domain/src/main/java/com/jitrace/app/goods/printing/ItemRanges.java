@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.printing;
 
-import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Limits;
 import com.jitrace.chain.entry.Ranges;
@@ -17,22 +17,22 @@ final class ItemRanges {
     private ItemRanges() {}
 
     /** Like 0-9,12. */
-    static String text(Pieces items) {
+    static String text(ItemSet items) {
         return items.isEmpty() ? "" : items.items().getFirst().ranges().toString();
     }
 
-    static Pieces parse(String ref, String text) {
-        return Pieces.ofItems(Stream.of(text.split(",", -1))
+    static ItemSet parse(String ref, String text) {
+        return ItemSet.ofItems(Stream.of(text.split(",", -1))
                 .filter(range -> !range.isEmpty())
                 .map(range -> new BatchItems(ref, Ranges.parse(range)))
                 .toList());
     }
 
     /** Each fits into one entry. */
-    static List<Selection.OfRanges> portions(Pieces items) {
-        List<List<Selection.Range>> portions = new ArrayList<>();
+    static List<GoodsSelection.OfRanges> portions(ItemSet items) {
+        List<List<GoodsSelection.Range>> portions = new ArrayList<>();
         int room = 0;
-        for (Pieces.Stretch stretch : items.stretches()) {
+        for (ItemSet.Stretch stretch : items.stretches()) {
             int first = stretch.span().first();
             while (first <= stretch.span().last()) {
                 if (room == 0 || portions.getLast().size() == PORTION_RANGES_MAX) {
@@ -40,11 +40,11 @@ final class ItemRanges {
                     room = Limits.ENTRY_ITEMS_MAX;
                 }
                 int taken = Math.min(room, stretch.span().last() - first + 1);
-                portions.getLast().add(new Selection.Range(stretch.ref(), first, first + taken - 1));
+                portions.getLast().add(new GoodsSelection.Range(stretch.ref(), first, first + taken - 1));
                 first += taken;
                 room -= taken;
             }
         }
-        return portions.stream().map(Selection.OfRanges::new).toList();
+        return portions.stream().map(GoodsSelection.OfRanges::new).toList();
     }
 }

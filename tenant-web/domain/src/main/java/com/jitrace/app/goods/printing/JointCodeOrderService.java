@@ -7,7 +7,7 @@ import com.jitrace.app.goods.code.QuotaReservation;
 import com.jitrace.app.goods.label.LabelDesign;
 import com.jitrace.app.goods.label.LabelDesignService;
 import com.jitrace.app.goods.label.LabelFormat;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.approval.ApprovalQuestion;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.importing.ImportRun;
@@ -150,7 +150,7 @@ class JointCodeOrderService {
                         labels.printer(),
                         ""),
                 labels.design(),
-                Pieces.of(ref, 0, line.count() - 1),
+                ItemSet.of(ref, 0, line.count() - 1),
                 line.preview(),
                 approval,
                 now)));

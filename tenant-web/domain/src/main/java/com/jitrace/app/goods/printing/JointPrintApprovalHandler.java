@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.printing;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalHandler;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.sync.readmodel.BatchQueries;
@@ -56,7 +56,7 @@ class JointPrintApprovalHandler implements ApprovalHandler {
     }
 
     @Override
-    public Execution execute(SignedIn decider, ApprovalRequest request) {
+    public Execution execute(SignedInUser decider, ApprovalRequest request) {
         Map<String, PrintOrderEntity> stored = printOrderRepository.lockOfApproval(request.id());
         List<PrintOrder> orders =
                 printOrderQueries.findAll(decider.organisation(), List.copyOf(stored.keySet())).stream()

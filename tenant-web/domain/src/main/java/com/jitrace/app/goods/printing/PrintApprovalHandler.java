@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.printing;
 
 import com.jitrace.app.goods.code.HiddenCodeRangeRepository;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalHandler;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.job.JobService;
@@ -54,7 +54,7 @@ class PrintApprovalHandler implements ApprovalHandler {
     }
 
     @Override
-    public Execution execute(SignedIn decider, ApprovalRequest request) {
+    public Execution execute(SignedInUser decider, ApprovalRequest request) {
         PrintOrderEntity stored = printOrderRepository.lock(request.content().text("order"));
         PrintOrder order = printOrderQueries.get(decider.organisation(), stored.getId());
         if (order.withdrawn()) {
@@ -65,7 +65,7 @@ class PrintApprovalHandler implements ApprovalHandler {
 
     Executed start(PrintOrderEntity stored, PrintOrder order) {
         if (order.hasHiddenCodes()) {
-            List<Pieces.Stretch> items = order.items().stretches();
+            List<ItemSet.Stretch> items = order.items().stretches();
             hiddenCodeRangeRepository.add(
                     items.getFirst().ref(),
                     items.getFirst().span().first(),

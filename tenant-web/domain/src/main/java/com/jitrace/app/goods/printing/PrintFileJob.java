@@ -5,14 +5,14 @@ import com.jitrace.app.goods.code.CodeRevealService;
 import com.jitrace.app.goods.code.CodeRevealService.CodePurpose;
 import com.jitrace.app.goods.code.CodeRevealService.RevealedCodes;
 import com.jitrace.app.goods.label.LabelArchive;
-import com.jitrace.app.goods.label.LabelItem;
+import com.jitrace.app.goods.label.LabelItemData;
 import com.jitrace.app.goods.label.LabelProof;
 import com.jitrace.app.goods.label.LabelProofService;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
 import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.organisation.job.PrivateResultFile;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
@@ -59,7 +59,7 @@ class PrintFileJob implements JobHandler {
         return switch (labelProofService.ofBatch(order.design(), order.ref(), order.lot())) {
             case LabelProof.Printable proof -> write(run, order, proof);
             case LabelProof.Unprintable not -> {
-                Sentence why = not.faults().getFirst().why();
+                LocalisableMessage why = not.faults().getFirst().why();
                 yield new JobResult.NotDone(why.key(), String.join(" ", why.arguments()));
             }
         };
@@ -83,7 +83,7 @@ class PrintFileJob implements JobHandler {
                         indexes.length,
                         position -> {
                             Code code = codes.code(indexes[position]);
-                            return new LabelItem(
+                            return new LabelItemData(
                                     order.ref(),
                                     indexes[position] + 1,
                                     code.value(),

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -44,7 +44,7 @@ public class PrintHandoverService {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     public PrintResult<JobService.Readable> download(String id) {
         RequestOrigin.requireRecentFactor();
-        SignedIn who = printOrderAccess.user();
+        SignedInUser who = printOrderAccess.user();
         return printOrderAccess.change(id, (stored, order) -> {
             if (!order.isPrintedBy(who)) {
                 return PrintResult.refused("", "print.only-printer");

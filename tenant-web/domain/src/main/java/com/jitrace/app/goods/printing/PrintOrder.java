@@ -2,11 +2,11 @@ package com.jitrace.app.goods.printing;
 
 import com.jitrace.app.goods.label.LabelDesign;
 import com.jitrace.app.goods.label.LabelFormat;
-import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.job.JobRequest;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,7 @@ public record PrintOrder(
         OrganisationId brand,
         String ref,
         String product,
-        Pieces items,
+        ItemSet items,
         LabelDesign design,
         String lot,
         String printer,
@@ -62,24 +62,25 @@ public record PrintOrder(
             LabelFormat format, int labelsPerFile, String job, String sha256, long keptUntil, int downloads) {}
 
     /** @param number from 1; each correction adds 1 */
-    public record WasteReport(int number, Pieces wasted, boolean accepted) {}
+    public record WasteReport(int number, ItemSet wasted, boolean accepted) {}
 
     public boolean hasHiddenCodes() {
         return design.has(LabelDesign.LabelPart.HIDDEN_CODE);
     }
 
-    public Pieces wasted() {
-        return report.map(WasteReport::wasted).orElse(Pieces.NONE);
+    public ItemSet wasted() {
+        return report.map(WasteReport::wasted).orElse(ItemSet.NONE);
     }
 
     /** Counted from 0. */
-    public Run.Span span() {
-        List<Pieces.Stretch> all = items.stretches();
-        return new Run.Span(all.getFirst().span().first(), all.getLast().span().last());
+    public ItemStateRun.Span span() {
+        List<ItemSet.Stretch> all = items.stretches();
+        return new ItemStateRun.Span(
+                all.getFirst().span().first(), all.getLast().span().last());
     }
 
     /** Whether this user, who can see the order, is on the side that downloads its files. */
-    public boolean isPrintedBy(SignedIn who) {
+    public boolean isPrintedBy(SignedInUser who) {
         return printer.isEmpty() == who.organisation().equals(brand);
     }
 

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.printing;
 import com.jitrace.app.goods.printing.PrintOrderQueries.Filter;
 import com.jitrace.app.goods.printing.PrintOrderQueries.Listed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
@@ -48,7 +48,7 @@ class PrintOrderAccess {
         this.printOrderQueries = printOrderQueries;
     }
 
-    SignedIn user() {
+    SignedInUser user() {
         return unitOfWork.user();
     }
 
@@ -80,7 +80,7 @@ class PrintOrderAccess {
     }
 
     private boolean actsAs(Party party) {
-        SignedIn who = user();
+        SignedInUser who = user();
         return party.tenant().equals(who.organisation())
                 ? who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER)
                 : (who.has(Role.DISTRIBUTOR) || who.has(Role.SUPPLIER))

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.printing;
 
 import com.jitrace.app.goods.label.LabelDesign;
 import com.jitrace.app.goods.label.LabelFormat;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.persistence.EmptyAsNullConverter;
 import com.jitrace.app.organisation.persistence.EpochMillisConverter;
 import jakarta.persistence.Column;
@@ -88,7 +88,7 @@ public class PrintOrderEntity {
             String id,
             PrintRequest request,
             LabelDesign design,
-            Pieces items,
+            ItemSet items,
             String preview,
             String approvalId,
             Instant orderedAt) {
@@ -134,7 +134,7 @@ public class PrintOrderEntity {
     }
 
     /** Replaces an earlier report. */
-    void report(Pieces wastedItems) {
+    void report(ItemSet wastedItems) {
         wasted = wastedItems.isEmpty() ? null : ItemRanges.text(wastedItems);
         reportNumber++;
     }

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.printing;
 import com.jitrace.app.goods.label.LabelDesign;
 import com.jitrace.app.goods.label.LabelFormat;
 import com.jitrace.app.goods.printing.PrintOrder.PrintState;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.listing.SqlList;
@@ -112,7 +112,7 @@ class PrintOrderQueries {
                 .list(session, row -> new PartnerLookup.Addressee(row.getString("party_id"), row.getString("name")));
     }
 
-    List<Pieces> downloadedItems(Set<String> refs, String partyId) {
+    List<ItemSet> downloadedItems(Set<String> refs, String partyId) {
         return Sql.of(
                         "SELECT ref, items FROM print_order WHERE ref IN (?) AND printer = ? AND downloads > 0 AND withdrawn = 0",
                         refs,
@@ -120,7 +120,7 @@ class PrintOrderQueries {
                 .list(session, row -> ItemRanges.parse(row.getString("ref"), row.getString("items")));
     }
 
-    List<Pieces> unacceptedWaste(Set<String> refs) {
+    List<ItemSet> unacceptedWaste(Set<String> refs) {
         Sql reports =
                 Sql.of("SELECT ref, wasted FROM print_order WHERE ref IN (?) AND accepted = 0 AND wasted <> ''", refs);
         return reports.list(session, row -> ItemRanges.parse(row.getString("ref"), row.getString("wasted")));

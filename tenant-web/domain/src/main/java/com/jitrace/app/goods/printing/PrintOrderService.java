@@ -6,7 +6,7 @@ import com.jitrace.app.goods.label.LabelDesignService;
 import com.jitrace.app.goods.label.LabelFormat;
 import com.jitrace.app.goods.label.LabelProof;
 import com.jitrace.app.goods.label.LabelProofService;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.ApprovalQuestion;
@@ -16,8 +16,8 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.BatchQueries;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -29,7 +29,7 @@ import java.util.Optional;
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class PrintOrderService {
-    public record Ordered(String id, String approval, List<Sentence> warnings) {}
+    public record Ordered(String id, String approval, List<LocalisableMessage> warnings) {}
 
     private final UnitOfWork unitOfWork;
     private final LabelDesignService labelDesignService;
@@ -106,8 +106,9 @@ public class PrintOrderService {
         if (request.first() < 0 || last < request.first() || last >= batch.count()) {
             return PrintResult.refused("first", "capture.range");
         }
-        Pieces items = Pieces.of(batch.ref(), request.first(), last)
-                .without(codeStateSorter.having(batch.ref(), new Run.Span(request.first(), last), ItemState.CANCELLED));
+        ItemSet items = ItemSet.of(batch.ref(), request.first(), last)
+                .without(codeStateSorter.having(
+                        batch.ref(), new ItemStateRun.Span(request.first(), last), ItemState.CANCELLED));
         LabelFormat format = request.format();
         if (items.isEmpty() || items.count() > format.labelsMax) {
             return PrintResult.refused("last", "print.count-bad", format.labelsMax);
@@ -137,10 +138,10 @@ public class PrintOrderService {
     }
 
     /** The approver is told of them: a card may repeat a label's code, but two labels with one code look like a copy. */
-    private Pieces orderedBefore(String ref) {
+    private ItemSet orderedBefore(String ref) {
         return printOrderQueries.notWithdrawn(unitOfWork.user().organisation(), ref).stream()
                 .filter(order -> order.state() != PrintOrder.PrintState.DECLINED)
                 .map(PrintOrder::items)
-                .reduce(Pieces.NONE, Pieces::or);
+                .reduce(ItemSet.NONE, ItemSet::or);
     }
 }

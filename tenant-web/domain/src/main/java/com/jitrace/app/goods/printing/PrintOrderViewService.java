@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.printing;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
@@ -25,7 +25,7 @@ public class PrintOrderViewService {
      * @param unused only issued, so they can still be cancelled
      * @param inUse released although they are reported as wasted
      */
-    public record WasteBalance(int cancelled, int unused, Pieces inUse) {}
+    public record WasteBalance(int cancelled, int unused, ItemSet inUse) {}
 
     private final PrintOrderAccess printOrderAccess;
     private final CodeStateSorter codeStateSorter;
@@ -83,10 +83,10 @@ public class PrintOrderViewService {
         return order.report()
                 .filter(report -> printOrderAccess.isOwn(order))
                 .map(report -> printOrderAccess.at(order.brand(), () -> {
-                    Pieces cancelled = codeStateSorter
+                    ItemSet cancelled = codeStateSorter
                             .having(order.ref(), order.span(), ItemState.CANCELLED)
                             .and(report.wasted());
-                    Pieces unused = codeStateSorter
+                    ItemSet unused = codeStateSorter
                             .having(order.ref(), order.span(), ItemState.ISSUED)
                             .and(report.wasted());
                     return new WasteBalance(

@@ -2,11 +2,11 @@ package com.jitrace.app.goods.printing;
 
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -48,17 +48,17 @@ public class PrintReleaseService {
             return printOrderAccess
                     .at(order.brand(), () -> codeStateSorter.untouched(order))
                     .map(unused -> release(
-                            order, unused.without(order.wasted()).and(Pieces.of(order.ref(), first, end)), where))
+                            order, unused.without(order.wasted()).and(ItemSet.of(order.ref(), first, end)), where))
                     .orElseGet(() -> refused("print.busy"));
         });
     }
 
     /** Counts what was recorded before a later portion was refused; the next call then says why. */
-    private RecordingResult release(PrintOrder order, Pieces good, Optional<PlaceInput> where) {
+    private RecordingResult release(PrintOrder order, ItemSet good, Optional<PlaceInput> where) {
         RecordingResult outcome = refused("print.all-released");
         List<Long> submissions = new ArrayList<>();
         int items = 0;
-        for (Selection portion : ItemRanges.portions(good)) {
+        for (GoodsSelection portion : ItemRanges.portions(good)) {
             RecordingResult recorded = movementService.record(
                     new ReleaseGoods(portion, Optional.of(order.lot()).filter(lot -> !lot.isEmpty()), where));
             if (!(recorded instanceof RecordingResult.Waiting waiting)) {
@@ -72,6 +72,6 @@ public class PrintReleaseService {
     }
 
     private static RecordingResult refused(String key) {
-        return new RecordingResult.NotRecorded(List.of(new Refusal("", key)));
+        return new RecordingResult.NotRecorded(List.of(new MovementRefusal("", key)));
     }
 }

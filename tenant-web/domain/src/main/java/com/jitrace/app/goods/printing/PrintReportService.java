@@ -3,8 +3,8 @@ package com.jitrace.app.goods.printing;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -102,13 +102,13 @@ public class PrintReportService {
             if (order.report().filter(report -> report.number() == reportNumber).isEmpty()) {
                 return PrintResult.refused("report", "print.report-changed");
             }
-            Optional<Pieces> unused = codeStateSorter.untouched(order).map(order.wasted()::and);
+            Optional<ItemSet> unused = codeStateSorter.untouched(order).map(order.wasted()::and);
             if (unused.isEmpty()) {
                 return PrintResult.refused("", "print.busy");
             }
             String party = batchQueries.batchOf(order.ref()).brand();
             List<Long> submissions = new ArrayList<>();
-            for (Selection.OfRanges portion : ItemRanges.portions(unused.get())) {
+            for (GoodsSelection.OfRanges portion : ItemRanges.portions(unused.get())) {
                 Cancel cancel = new Cancel(
                         new Goods.Loose(portion.items()), Details.none().withAt(printOrderAccess.now()));
                 submissions.add(outbox.add(order.brand(), party, "cancel", printOrderAccess.user(), List.of(cancel)));

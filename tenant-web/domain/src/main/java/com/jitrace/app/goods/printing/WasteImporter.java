@@ -2,25 +2,25 @@ package com.jitrace.app.goods.printing;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportRowChange;
+import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
 import com.jitrace.app.organisation.importing.Importer;
-import com.jitrace.app.organisation.importing.RowChange;
-import com.jitrace.app.organisation.importing.RowChange.RowEffect;
 import com.jitrace.app.table.ColumnHeader;
-import com.jitrace.app.table.FieldFile;
-import com.jitrace.app.table.FieldFile.FieldRow;
-import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.ImportTableLimits;
+import com.jitrace.app.table.MappedTable;
+import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.table.RowStatus;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTableException;
+import com.jitrace.app.table.VoidedRowMark;
 import com.jitrace.app.text.BilingualText;
+import com.jitrace.app.text.NumberParser;
 import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.text.WrittenNumber;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -42,8 +42,8 @@ public class WasteImporter implements Importer {
     private static final String LABEL = "label";
     private static final String LAST = "last";
     private static final String STATUS = "status";
-    private static final List<FileField> FIELDS = List.of(
-            FileField.of(
+    private static final List<ImportField> FIELDS = List.of(
+            ImportField.of(
                             LABEL,
                             ColumnHeader.CODE,
                             ColumnHeader.SERIAL,
@@ -52,8 +52,8 @@ public class WasteImporter implements Importer {
                             ColumnHeader.FIRST,
                             ColumnHeader.OTHER_CODE)
                     .required(),
-            FileField.of(LAST, ColumnHeader.LAST),
-            FileField.of(STATUS, ColumnHeader.STATUS, ColumnHeader.REJECTED));
+            ImportField.of(LAST, ColumnHeader.LAST),
+            ImportField.of(STATUS, ColumnHeader.STATUS, ColumnHeader.REJECTED));
 
     private final PrintOrderAccess printOrderAccess;
     private final PrintReportService printReportService;
@@ -81,28 +81,28 @@ public class WasteImporter implements Importer {
 
     @Override
     public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
-        return TableKind.of(ROWS_MAX, FIELDS).read(bytes);
+        return ImportTableLimits.of(ROWS_MAX, FIELDS).read(bytes);
     }
 
     @Override
-    public List<FileField> fields(Table table, ImportOptions options) {
+    public List<ImportField> fields(Table table, ImportOptions options) {
         return FIELDS;
     }
 
     /** That a label is void or rejected is what this file is about. */
     @Override
-    public Set<RowMark> marks(FieldFile file, ImportOptions options) {
-        return Set.of(RowMark.NEGATIVE, RowMark.UNKNOWN_STATUS);
+    public Set<VoidedRowMark> marks(MappedTable file, ImportOptions options) {
+        return Set.of(VoidedRowMark.NEGATIVE, VoidedRowMark.UNKNOWN_STATUS);
     }
 
     @Override
-    public Writer check(FileCheck check) throws UnreadableTableException {
+    public Writer check(ImportFileCheck check) throws UnreadableTableException {
         PrintOrder order = printOrderAccess
                 .find(check.options().text(ORDER))
                 .filter(printReportService::takesReport)
                 .orElseThrow(() -> new UnreadableTableException("print.no-report"));
         Function<Code, OptionalInt> codes = printOrderAccess.at(order.brand(), () -> printReportService.codesOf(order));
-        int printed = WrittenNumber.count(check.options().text(PRINTED)).orElse(0);
+        int printed = NumberParser.count(check.options().text(PRINTED)).orElse(0);
         List<String> ranges = ranges(wasted(check, order, codes));
         if (ranges.size() > WasteList.ENTRIES_MAX) {
             throw new UnreadableTableException("print.too-many-entries", WasteList.ENTRIES_MAX);
@@ -120,7 +120,7 @@ public class WasteImporter implements Importer {
     }
 
     /** The last row about a label counts, because a label can be printed again. */
-    private static BitSet wasted(FileCheck check, PrintOrder order, Function<Code, OptionalInt> codes) {
+    private static BitSet wasted(ImportFileCheck check, PrintOrder order, Function<Code, OptionalInt> codes) {
         Function<String, RowStatus> statuses =
                 check.file().has(STATUS) ? RowStatus.below(check.file().header(STATUS)) : cell -> RowStatus.BAD;
         BitSet wasted = new BitSet();
@@ -137,7 +137,8 @@ public class WasteImporter implements Importer {
                                 check.row(
                                         row.line(),
                                         status == RowStatus.BAD ? RowEffect.ADD : RowEffect.KEEP,
-                                        () -> RowChange.of(BilingualText.by(language -> labels.in(Texts.in(language))))
+                                        () -> ImportRowChange.of(
+                                                        BilingualText.by(language -> labels.in(Texts.in(language))))
                                                 .with(
                                                         STATUS,
                                                         BilingualText.of(
@@ -151,7 +152,7 @@ public class WasteImporter implements Importer {
     }
 
     private static String number(String cell) {
-        return WrittenNumber.count(cell)
+        return NumberParser.count(cell)
                 .map(String::valueOf)
                 .orElseGet(() -> WasteList.withoutThousands(SpellingNormaliser.plain(cell)));
     }

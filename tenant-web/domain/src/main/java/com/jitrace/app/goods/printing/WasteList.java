@@ -1,11 +1,11 @@
 package com.jitrace.app.goods.printing;
 
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.LabelText;
-import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.goods.code.ScannedLabelText;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.text.SpellingNormaliser;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param unknown the entries that name no label of the order
  */
-record WasteList(Pieces items, List<String> unknown) {
+record WasteList(ItemSet items, List<String> unknown) {
     static final int ENTRIES_MAX = 10_000;
     private static final int FAULTS_MAX = 20;
 
@@ -45,24 +45,25 @@ record WasteList(Pieces items, List<String> unknown) {
     }
 
     static WasteList read(List<String> entries, PrintOrder order, Function<Code, OptionalInt> codes) {
-        List<Pieces.Stretch> named = new ArrayList<>();
+        List<ItemSet.Stretch> named = new ArrayList<>();
         List<String> unknown = new ArrayList<>();
         entries.forEach(entry -> labels(entry, order, codes)
                 .ifPresentOrElse(
-                        items -> named.add(new Pieces.Stretch(items.ref(), new Run.Span(items.first(), items.last()))),
+                        items -> named.add(
+                                new ItemSet.Stretch(items.ref(), new ItemStateRun.Span(items.first(), items.last()))),
                         () -> unknown.add(entry)));
-        return new WasteList(Pieces.of(named).and(order.items()), unknown);
+        return new WasteList(ItemSet.of(named).and(order.items()), unknown);
     }
 
     /** Empty unless they belong to the order. */
-    static Optional<ItemNumbers> labels(String entry, PrintOrder order, Function<Code, OptionalInt> codes) {
-        Run.Span ordered = order.span();
-        return ItemNumbers.read(order.ref() + " " + entry)
-                .or(() -> ItemNumbers.read(entry))
-                .or(() -> LabelText.code(entry)
+    static Optional<ItemNumberRange> labels(String entry, PrintOrder order, Function<Code, OptionalInt> codes) {
+        ItemStateRun.Span ordered = order.span();
+        return ItemNumberRange.read(order.ref() + " " + entry)
+                .or(() -> ItemNumberRange.read(entry))
+                .or(() -> ScannedLabelText.code(entry)
                         .map(codes)
                         .filter(OptionalInt::isPresent)
-                        .map(index -> new ItemNumbers(order.ref(), index.getAsInt(), index.getAsInt())))
+                        .map(index -> new ItemNumberRange(order.ref(), index.getAsInt(), index.getAsInt())))
                 .filter(items -> items.ref().equals(order.ref())
                         && items.first() >= ordered.first()
                         && items.last() <= ordered.last());

@@ -2,9 +2,9 @@ package com.jitrace.app.goods.printing;
 
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.Act;
@@ -31,20 +31,21 @@ class WastedCodesRule implements MovementRule {
     }
 
     @Override
-    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+    public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
         return movement.shares().stream()
                 .collect(Collectors.groupingBy(share -> share.party().tenant()))
                 .entrySet()
                 .stream()
-                .flatMap(brand -> wasted(brand.getKey(), BrandShare.looseItemsOf(brand.getValue())).stream())
+                .flatMap(brand -> wasted(brand.getKey(), SelectionBrandShare.looseItemsOf(brand.getValue())).stream())
                 .toList();
     }
 
-    private List<Refusal> wasted(OrganisationId brand, Pieces released) {
+    private List<MovementRefusal> wasted(OrganisationId brand, ItemSet released) {
 
         return databases.readOnly(brand, () -> printOrderQueries.unacceptedWaste(released.refs())).stream()
                 .flatMap(wasted -> wasted.and(released).stretches().stream().limit(1))
-                .map(first -> new Refusal(first.ref() + "/" + first.span().first(), "print.wasted-not-released"))
+                .map(first ->
+                        new MovementRefusal(first.ref() + "/" + first.span().first(), "print.wasted-not-released"))
                 .toList();
     }
 }

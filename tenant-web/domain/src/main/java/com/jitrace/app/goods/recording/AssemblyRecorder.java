@@ -1,12 +1,12 @@
 package com.jitrace.app.goods.recording;
 
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.text.WrittenDay;
+import com.jitrace.app.text.DayParser;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Assemble;
 import com.jitrace.chain.entry.BatchItems;
@@ -66,7 +66,7 @@ public class AssemblyRecorder {
 
         /** Empty unless the typed day has one meaning. */
         public Optional<LocalDate> lastDay() {
-            return Optional.of(WrittenDay.meanings(expires))
+            return Optional.of(DayParser.meanings(expires))
                     .filter(days -> days.size() == 1)
                     .map(days -> days.getFirst().last());
         }
@@ -115,8 +115,9 @@ public class AssemblyRecorder {
      *
      * @param item the share that names the item
      */
-    public RecordingResult build(SignedIn who, Act act, Optional<PlaceInput> where, BrandShare item, Work work) {
-        BrandShare share = new BrandShare(
+    public RecordingResult build(
+            SignedInUser who, Act act, Optional<PlaceInput> where, SelectionBrandShare item, Work work) {
+        SelectionBrandShare share = new SelectionBrandShare(
                 item.party(),
                 item.own(),
                 item.goods(),
@@ -139,7 +140,7 @@ public class AssemblyRecorder {
         });
     }
 
-    public RecordingResult scrap(SignedIn who, Optional<PlaceInput> where, List<BrandShare> items) {
+    public RecordingResult scrap(SignedInUser who, Optional<PlaceInput> where, List<SelectionBrandShare> items) {
         return eventRecorder.write(
                 who,
                 eventRecorder.now(Act.DESTROY, where),
@@ -148,7 +149,8 @@ public class AssemblyRecorder {
     }
 
     /** @param lot its id on the chain */
-    public RecordingResult count(SignedIn who, Optional<PlaceInput> where, BrandShare pieces, String lot, Flow flow) {
+    public RecordingResult count(
+            SignedInUser who, Optional<PlaceInput> where, SelectionBrandShare pieces, String lot, Flow flow) {
         return eventRecorder.write(
                 who,
                 eventRecorder.now(Act.STOCK, where),
@@ -158,13 +160,13 @@ public class AssemblyRecorder {
 
     /** The same for a lot of the share's one product, by its printed label; a label that is not known yet opens a new lot. */
     public RecordingResult countLabelled(
-            SignedIn who, Optional<PlaceInput> where, BrandShare pieces, String label, Flow flow) {
+            SignedInUser who, Optional<PlaceInput> where, SelectionBrandShare pieces, String label, Flow flow) {
         return eventRecorder.write(who, eventRecorder.now(Act.STOCK, where), List.of(pieces), (share, details) -> {
             LotRepository.Named named =
                     lotRepository.named(share.products().iterator().next(), label);
             List<Statement> all = new ArrayList<>();
             named.opening().ifPresent(all::add);
-            lotRepository.addDays(named.id(), new LotDays(Optional.empty(), flow.lastDay(), Optional.empty()));
+            lotRepository.addDays(named.id(), new LotDates(Optional.empty(), flow.lastDay(), Optional.empty()));
             all.add(stock(named.id(), flow, details));
             return all;
         });

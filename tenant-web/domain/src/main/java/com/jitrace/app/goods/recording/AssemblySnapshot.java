@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.recording;
 
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.util.List;
@@ -19,7 +19,7 @@ public record AssemblySnapshot(
         List<Piece> parts,
         List<Counted> counted,
         Map<String, Long> inside,
-        List<Refusal> refusals) {
+        List<MovementRefusal> refusals) {
     /**
      * One item.
      *

@@ -3,10 +3,10 @@ package com.jitrace.app.goods.recording;
 import com.jitrace.app.goods.custody.WholeUnitFinder;
 import com.jitrace.app.goods.expected.ExpectedGoods;
 import com.jitrace.app.goods.expected.ExpectedGoodsReader;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.Act;
@@ -35,7 +35,7 @@ public class EventRecorder {
     /** Builds the statements for one brand's share. */
     @FunctionalInterface
     public interface StatementFactory {
-        List<Statement> statements(BrandShare share, Details details);
+        List<Statement> statements(SelectionBrandShare share, Details details);
     }
 
     /**
@@ -60,7 +60,7 @@ public class EventRecorder {
     private final ExpectedGoodsReader reader;
     private final GatedParts gated;
     private final Clock clock;
-    private final DetailsFactory detailsFactory;
+    private final EventDetailsFactory eventDetailsFactory;
     private final CommitmentOpeningRepository commitmentOpeningRepository;
 
     @Inject
@@ -69,13 +69,13 @@ public class EventRecorder {
             ExpectedGoodsReader reader,
             GatedParts gated,
             Clock clock,
-            DetailsFactory detailsFactory,
+            EventDetailsFactory eventDetailsFactory,
             CommitmentOpeningRepository commitmentOpeningRepository) {
         this.outbox = outbox;
         this.reader = reader;
         this.gated = gated;
         this.clock = clock;
-        this.detailsFactory = detailsFactory;
+        this.eventDetailsFactory = eventDetailsFactory;
         this.commitmentOpeningRepository = commitmentOpeningRepository;
     }
 
@@ -88,14 +88,15 @@ public class EventRecorder {
      * organisation, or when the goods may come in only at a receiving gate. When all items of a case or pallet are named, it is shipped and received
      * as a whole.
      */
-    public RecordingResult write(SignedIn who, Event event, List<BrandShare> shares, StatementFactory factory) {
+    public RecordingResult write(
+            SignedInUser who, Event event, List<SelectionBrandShare> shares, StatementFactory factory) {
         if (isForGate(event.act(), shares)) {
-            return new RecordingResult.NotRecorded(List.of(new Refusal("", GatedParts.ONLY_AT_GATE)));
+            return new RecordingResult.NotRecorded(List.of(new MovementRefusal("", GatedParts.ONLY_AT_GATE)));
         }
         Entries entries = begin(event.act().written());
         if (event.act() == Act.SHIP || event.act() == Act.RECEIVE) {
-            ExpectedGoods goods = reader.read(
-                    new ExpectedGoodsReader.Wanted(BrandShare.itemsOf(shares), BrandShare.unitsOf(shares), true));
+            ExpectedGoods goods = reader.read(new ExpectedGoodsReader.Wanted(
+                    SelectionBrandShare.itemsOf(shares), SelectionBrandShare.unitsOf(shares), true));
             new WholeUnitFinder(goods, event.act(), shares)
                     .divide(shares)
                     .forEach(part -> entries.add(event, part, palletLeft(goods, event.act(), part), factory));
@@ -106,7 +107,7 @@ public class EventRecorder {
     }
 
     /** The pallet off which a case is taken before it is shipped alone. */
-    public static Optional<String> palletLeft(ExpectedGoods goods, Act act, BrandShare share) {
+    public static Optional<String> palletLeft(ExpectedGoods goods, Act act, SelectionBrandShare share) {
         return share.unit().map(goods::around).filter(pallet -> act == Act.SHIP && !pallet.isEmpty());
     }
 
@@ -116,7 +117,7 @@ public class EventRecorder {
     }
 
     /** Sends the few entries of each of these users as a decision of its own, with two statements for all. The results have the same order. */
-    public List<RecordingResult.Waiting> sendAll(List<Map.Entry<SignedIn, Entries>> all) {
+    public List<RecordingResult.Waiting> sendAll(List<Map.Entry<SignedInUser, Entries>> all) {
         List<List<Outbox.Decision>> decisions =
                 all.stream().map(one -> one.getValue().decisions(one.getKey())).toList();
         commitmentOpeningRepository.insertMissing(all.stream()
@@ -137,7 +138,7 @@ public class EventRecorder {
     public final class Entries {
 
         private final String subject;
-        private final DetailsFactory.Series details;
+        private final EventDetailsFactory.Series details;
         private final Map<String, StatementPortions> byParty = new LinkedHashMap<>();
         private boolean neverAuthorised;
         private int items;
@@ -145,11 +146,11 @@ public class EventRecorder {
         private Entries(String subject) {
 
             this.subject = subject;
-            this.details = detailsFactory.series();
+            this.details = eventDetailsFactory.series();
         }
 
         /** @param pallet see {@link #palletLeft} */
-        public void add(Event event, BrandShare share, Optional<String> pallet, StatementFactory factory) {
+        public void add(Event event, SelectionBrandShare share, Optional<String> pallet, StatementFactory factory) {
             Optional<Details> found = details.of(event, share);
             if (found.isEmpty()) {
                 neverAuthorised = true;
@@ -168,9 +169,10 @@ public class EventRecorder {
         }
 
         /** Writes nothing when a brand never authorised this organisation. */
-        public RecordingResult send(SignedIn who) {
+        public RecordingResult send(SignedInUser who) {
             if (neverAuthorised) {
-                return new RecordingResult.NotRecorded(List.of(new Refusal("", AuthorisationChoice.NEVER_AUTHORISED)));
+                return new RecordingResult.NotRecorded(
+                        List.of(new MovementRefusal("", AuthorisationChooser.NEVER_AUTHORISED)));
             }
             commitmentOpeningRepository.insertMissing(details.openings());
             List<Long> rows = new ArrayList<>();
@@ -180,7 +182,7 @@ public class EventRecorder {
             return new RecordingResult.Waiting(rows, items);
         }
 
-        private List<Outbox.Decision> decisions(SignedIn who) {
+        private List<Outbox.Decision> decisions(SignedInUser who) {
             if (neverAuthorised) {
                 throw new IllegalStateException(
                         "the read model has lost an authorisation since the steps were checked");
@@ -193,7 +195,7 @@ public class EventRecorder {
     }
 
     /** Products with a receiving gate may be received only there. */
-    public boolean isForGate(Act act, List<BrandShare> shares) {
+    public boolean isForGate(Act act, List<SelectionBrandShare> shares) {
         return act == Act.RECEIVE
                 && gated.any(shares.stream()
                         .flatMap(share -> share.products().stream())

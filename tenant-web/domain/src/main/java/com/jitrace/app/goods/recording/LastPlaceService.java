@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.recording;
 
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.SiteQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -65,12 +65,12 @@ public class LastPlaceService {
     }
 
     private Optional<PlaceInput> kept() {
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         return databases.inTransaction(who.organisation(), () -> lastPlaceRepository.find(who.accountId()));
     }
 
     public void keep(PlaceInput place) {
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         databases.inTransaction(who.organisation(), () -> {
             lastPlaceRepository.store(who.accountId(), place);
             return true;

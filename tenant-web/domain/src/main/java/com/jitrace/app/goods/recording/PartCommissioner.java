@@ -3,12 +3,12 @@ package com.jitrace.app.goods.recording;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.expected.ItemLists;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.outcome.UncoveredRegion;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.expected.ItemListJoiner;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.outcome.UnauthorisedRegion;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.VisibleCodeReader;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -52,22 +52,22 @@ public class PartCommissioner {
 
     private final VisibleCodeReader visibleCodeReader;
     private final EventRecorder eventRecorder;
-    private final AuthorisationChoice authorisations;
+    private final AuthorisationChooser authorisationChooser;
     private final Outbox outbox;
-    private final DetailsFactory detailsFactory;
+    private final EventDetailsFactory eventDetailsFactory;
 
     @Inject
     PartCommissioner(
             VisibleCodeReader visibleCodeReader,
             EventRecorder eventRecorder,
-            AuthorisationChoice authorisations,
+            AuthorisationChooser authorisationChooser,
             Outbox outbox,
-            DetailsFactory detailsFactory) {
+            EventDetailsFactory eventDetailsFactory) {
         this.visibleCodeReader = visibleCodeReader;
         this.eventRecorder = eventRecorder;
-        this.authorisations = authorisations;
+        this.authorisationChooser = authorisationChooser;
         this.outbox = outbox;
-        this.detailsFactory = detailsFactory;
+        this.eventDetailsFactory = eventDetailsFactory;
     }
 
     /** The codes of typed or scanned texts, which may be links or adopted serials. */
@@ -86,24 +86,24 @@ public class PartCommissioner {
     }
 
     /** Present if the party may commission, but not at this place: the chain would refuse each entry. */
-    public Optional<UncoveredRegion> uncovered(Role role, Optional<PlaceInput> where) {
+    public Optional<UnauthorisedRegion> uncovered(Role role, Optional<PlaceInput> where) {
         return role.own()
                 ? Optional.empty()
-                : authorisations
+                : authorisationChooser
                         .refusal(Act.COMMISSION, where, role.party(), Set.of(role.product()))
-                        .flatMap(Refusal::region);
+                        .flatMap(MovementRefusal::region);
     }
 
     /** Adds one entry for each piece, at most {@link #ENTRIES_MAX}, as one row of the outbox; empty when the party never had an authorisation. */
-    public Optional<Long> commission(SignedIn who, Role role, List<Piece> pieces, Optional<PlaceInput> where) {
+    public Optional<Long> commission(SignedInUser who, Role role, List<Piece> pieces, Optional<PlaceInput> where) {
         List<BatchItems> items = pieces.stream().map(PartCommissioner::items).toList();
-        BrandShare share = new BrandShare(
+        SelectionBrandShare share = new SelectionBrandShare(
                 role.party(),
                 role.own(),
                 new Goods.Loose(items.subList(0, 1)),
                 Set.of(role.product()),
                 pieces.stream().mapToInt(Piece::count).sum());
-        Optional<Details> details = detailsFactory.of(eventRecorder.now(Act.COMMISSION, where), share);
+        Optional<Details> details = eventDetailsFactory.of(eventRecorder.now(Act.COMMISSION, where), share);
         if (details.isEmpty()) {
             return Optional.empty();
         }
@@ -120,7 +120,7 @@ public class PartCommissioner {
         List<Statement> statements = new ArrayList<>();
         pieces.forEach(piece -> statements.add(new Commission(
                 new Goods.Loose(List.of(items(piece))), Optional.empty(), details.withDoc(piece.doc()))));
-        ItemLists.portions(ItemLists.joined(
+        ItemListJoiner.portions(ItemListJoiner.joined(
                         pieces.stream().filter(Piece::isDelivery).map(PartCommissioner::items)))
                 .forEach(some -> statements.add(new Ship(new Goods.Loose(some), signer, details)));
         return statements;

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.recording;
 
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Cities;
-import com.jitrace.app.geo.TypedPlace;
+import com.jitrace.app.geo.UnresolvedPlaceInput;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
@@ -46,7 +46,7 @@ public record PlaceInput(String region, String city, Map<OrganisationId, PlaceIn
     }
 
     /** Empty when the texts name no place for certain, or the city is too long. */
-    public static Optional<PlaceInput> read(TypedPlace typed) {
+    public static Optional<PlaceInput> read(UnresolvedPlaceInput typed) {
         return typed.certain().flatMap(region -> read(region, typed.recordedCity()));
     }
 

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.recording;
 
-import com.jitrace.app.goods.expected.ItemLists;
+import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Limits;
 import com.jitrace.chain.entry.Movement;
@@ -40,11 +40,11 @@ final class StatementPortions {
 
     private static int names(Statement statement) {
         if (statement instanceof Packing packing) {
-            return ItemLists.ranges(packing.contents().items())
+            return ItemListJoiner.ranges(packing.contents().items())
                     + packing.contents().units().size();
         }
         return statement instanceof Movement movement && movement.goods() instanceof Goods.Loose loose
-                ? ItemLists.ranges(loose.items())
+                ? ItemListJoiner.ranges(loose.items())
                 : 1;
     }
 

@@ -2,8 +2,8 @@ package com.jitrace.app.goods.selection;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -29,7 +29,7 @@ public class RefusedCodeService {
     }
 
     /** For each refusal with an obstacle, the texts of {@code sent} that name its items, in their order. */
-    public Map<Refusal, List<String>> among(Selection.Codes sent, List<Refusal> refusals) {
+    public Map<MovementRefusal, List<String>> among(GoodsSelection.Codes sent, List<MovementRefusal> refusals) {
         if (refusals.stream().allMatch(refusal -> refusal.blocked().isEmpty())) {
             return Map.of();
         }
@@ -37,14 +37,14 @@ public class RefusedCodeService {
         Map<String, Code> codes = visibleCodeReader.read(user.required().organisation(), sent.typed());
         sent.typed().forEach(text -> Optional.ofNullable(codes.get(text)).ifPresent(code -> read.put(text, code)));
         Map<Code, IssuedItem> items = visibleCodeReader.locate(user.required().organisation(), read.values());
-        Map<Refusal, List<String>> named = new HashMap<>();
-        for (Refusal refusal : refusals) {
+        Map<MovementRefusal, List<String>> named = new HashMap<>();
+        for (MovementRefusal refusal : refusals) {
             refusal.blocked().ifPresent(obstacle -> named.put(refusal, texts(read, items, obstacle.goods())));
         }
         return named;
     }
 
-    private static List<String> texts(Map<String, Code> read, Map<Code, IssuedItem> items, NamedGoods goods) {
+    private static List<String> texts(Map<String, Code> read, Map<Code, IssuedItem> items, ItemRangeOrUnit goods) {
         return read.entrySet().stream()
                 .filter(one -> {
                     IssuedItem item = items.get(one.getValue());

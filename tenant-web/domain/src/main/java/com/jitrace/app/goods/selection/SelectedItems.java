@@ -3,8 +3,8 @@ package com.jitrace.app.goods.selection;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.code.LabelText;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.code.ScannedLabelText;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.BatchItems;
@@ -33,18 +33,18 @@ public final class SelectedItems {
             new TreeMap<>(java.util.Comparator.comparing(OrganisationId::value));
     private final Map<OrganisationId, Set<String>> products =
             new TreeMap<>(java.util.Comparator.comparing(OrganisationId::value));
-    private final List<Refusal> refusals = new ArrayList<>();
+    private final List<MovementRefusal> refusals = new ArrayList<>();
 
     private SelectedItems() {}
 
-    public static SelectedItems of(Selection selection, OrganisationId self, VisibleCodeReader visibleCodeReader) {
+    public static SelectedItems of(GoodsSelection selection, OrganisationId self, VisibleCodeReader visibleCodeReader) {
         SelectedItems selected = new SelectedItems();
         switch (selection) {
-            case Selection.Codes codes -> selected.addCodes(codes.typed(), self, visibleCodeReader);
-            case Selection.Found found -> found.items().forEach(selected::addItem);
-            case Selection.OfRanges some -> selected.addItems(some.items(), self, visibleCodeReader);
-            case Selection.Range range -> selected.addRange(range, self, visibleCodeReader);
-            case Selection.OfUnit unit -> {
+            case GoodsSelection.Codes codes -> selected.addCodes(codes.typed(), self, visibleCodeReader);
+            case GoodsSelection.Found found -> found.items().forEach(selected::addItem);
+            case GoodsSelection.OfRanges some -> selected.addItems(some.items(), self, visibleCodeReader);
+            case GoodsSelection.Range range -> selected.addRange(range, self, visibleCodeReader);
+            case GoodsSelection.OfUnit unit -> {
                 // it names no item
             }
         }
@@ -53,10 +53,10 @@ public final class SelectedItems {
 
     private void addCodes(List<String> typed, OrganisationId self, VisibleCodeReader visibleCodeReader) {
         if (typed.isEmpty()) {
-            refusals.add(new Refusal("", "capture.no-items"));
+            refusals.add(new MovementRefusal("", "capture.no-items"));
         }
-        if (typed.size() > Selection.Codes.CODES_MAX) {
-            refusals.add(new Refusal("", "capture.too-many-items"));
+        if (typed.size() > GoodsSelection.Codes.CODES_MAX) {
+            refusals.add(new MovementRefusal("", "capture.too-many-items"));
             return;
         }
         List<Code> read = new ArrayList<>();
@@ -64,10 +64,10 @@ public final class SelectedItems {
             if (isUnit(text)) {
                 continue;
             }
-            Optional<Code> code = LabelText.code(text);
+            Optional<Code> code = ScannedLabelText.code(text);
             code.ifPresentOrElse(
                     read::add,
-                    () -> refusals.add(new Refusal(
+                    () -> refusals.add(new MovementRefusal(
                             text,
                             Sscc.isMeant(text) ? "capture.sscc-check" : mistyped(text, self, visibleCodeReader))));
         }
@@ -75,12 +75,12 @@ public final class SelectedItems {
         for (Code code : read) {
             IssuedItem item = located.get(code);
             if (item == null) {
-                refusals.add(new Refusal(code.value(), "capture.unknown-code"));
+                refusals.add(new MovementRefusal(code.value(), "capture.unknown-code"));
             } else {
                 addItem(item);
             }
         }
-        List<Refusal> explained = visibleCodeReader.explained(self, refusals);
+        List<MovementRefusal> explained = visibleCodeReader.explained(self, refusals);
         refusals.clear();
         refusals.addAll(explained);
     }
@@ -101,27 +101,27 @@ public final class SelectedItems {
     }
 
     private String mistyped(String text, OrganisationId self, VisibleCodeReader visibleCodeReader) {
-        if (LabelText.hasSeveral(text)) {
+        if (ScannedLabelText.hasSeveral(text)) {
             return "capture.several-labels";
         }
-        if (LabelText.printed(text)
+        if (ScannedLabelText.printed(text)
                 .filter(serial -> serial.hasGtin() && serial.text().length() < Code.LENGTH - 1)
                 .isPresent()) {
             return "capture.unknown-code";
         }
         boolean keyboard = refusals.size() < KEYBOARD_HINTS_MAX
                 && !visibleCodeReader
-                        .locate(self, LabelText.onOtherKeyboards(text))
+                        .locate(self, ScannedLabelText.onOtherKeyboards(text))
                         .isEmpty();
         return keyboard ? "capture.keyboard" : "capture.mistyped";
     }
 
     private void addItems(List<BatchItems> items, OrganisationId self, VisibleCodeReader visibleCodeReader) {
         if (items.isEmpty()) {
-            refusals.add(new Refusal("", "capture.no-items"));
+            refusals.add(new MovementRefusal("", "capture.no-items"));
         }
-        if (items.size() > Selection.OfRanges.BATCHES_MAX) {
-            refusals.add(new Refusal("", "capture.too-much"));
+        if (items.size() > GoodsSelection.OfRanges.BATCHES_MAX) {
+            refusals.add(new MovementRefusal("", "capture.too-much"));
             return;
         }
         for (BatchItems some : items) {
@@ -129,7 +129,7 @@ public final class SelectedItems {
                     .findBatch(self, some.batch())
                     .ifPresentOrElse(
                             batch -> add(batch, some.ranges()),
-                            () -> refusals.add(new Refusal(some.batch(), "capture.unknown-batch")));
+                            () -> refusals.add(new MovementRefusal(some.batch(), "capture.unknown-batch")));
         }
     }
 
@@ -138,20 +138,20 @@ public final class SelectedItems {
         products.computeIfAbsent(batch.brand(), brand -> new TreeSet<>()).add(batch.productId());
     }
 
-    private void addRange(Selection.Range range, OrganisationId self, VisibleCodeReader visibleCodeReader) {
+    private void addRange(GoodsSelection.Range range, OrganisationId self, VisibleCodeReader visibleCodeReader) {
         Optional<IssuedBatch> batch = visibleCodeReader.findBatch(self, range.ref());
         if (batch.isEmpty()) {
-            refusals.add(new Refusal(range.ref(), "capture.unknown-batch"));
+            refusals.add(new MovementRefusal(range.ref(), "capture.unknown-batch"));
         } else if (range.first() < 0
                 || range.last() < range.first()
                 || range.last() >= batch.get().batchCount()) {
-            refusals.add(new Refusal(range.ref(), "capture.range"));
+            refusals.add(new MovementRefusal(range.ref(), "capture.range"));
         } else {
             add(batch.get(), Ranges.of(range.first(), range.last()));
         }
     }
 
-    List<Refusal> refusals() {
+    List<MovementRefusal> refusals() {
         return refusals;
     }
 

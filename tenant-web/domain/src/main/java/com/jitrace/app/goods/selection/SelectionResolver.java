@@ -2,8 +2,8 @@ package com.jitrace.app.goods.selection;
 
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.expected.ExpectedGoods;
-import com.jitrace.app.goods.expected.ItemLists;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.expected.ItemListJoiner;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -41,56 +41,57 @@ public class SelectionResolver {
     }
 
     /** The selection with its texts {@linkplain VisibleCodeReader#translate in plain form}. */
-    public Selection translated(OrganisationId self, Selection selection) {
-        if (selection instanceof Selection.Codes(List<String> typed) && typed.size() <= Selection.Codes.CODES_MAX) {
+    public GoodsSelection translated(OrganisationId self, GoodsSelection selection) {
+        if (selection instanceof GoodsSelection.Codes(List<String> typed)
+                && typed.size() <= GoodsSelection.Codes.CODES_MAX) {
             Map<String, String> plain = visibleCodeReader.translate(self, typed);
-            return new Selection.Codes(
+            return new GoodsSelection.Codes(
                     typed.stream().map(text -> plain.getOrDefault(text, text)).toList());
         }
         return selection;
     }
 
-    public ResolvedSelection resolve(OrganisationId self, Selection named) {
-        Selection selection = translated(self, named);
+    public ResolvedSelection resolve(OrganisationId self, GoodsSelection named) {
+        GoodsSelection selection = translated(self, named);
         ResolvedSelection items = withoutUnits(self, selection);
-        List<BrandShare> shares = new ArrayList<>(items.shares());
-        List<Refusal> refusals = new ArrayList<>(items.refusals());
+        List<SelectionBrandShare> shares = new ArrayList<>(items.shares());
+        List<MovementRefusal> refusals = new ArrayList<>(items.refusals());
         shares.addAll(units(self, selection.units(), refusals::add).values());
         return new ResolvedSelection(shares, refusals);
     }
 
     /** The same with the items of units in place of the units, each item once. */
-    public ResolvedSelection asItems(OrganisationId self, Selection selection) {
+    public ResolvedSelection asItems(OrganisationId self, GoodsSelection selection) {
         ResolvedSelection named = resolve(self, selection);
         return new ResolvedSelection(
-                BrandShare.joined(named.shares().stream()
+                SelectionBrandShare.joined(named.shares().stream()
                         .flatMap(share -> opened(self, share).stream())
                         .toList()),
                 named.refusals());
     }
 
     /** The items of a unit in its place. */
-    public List<BrandShare> opened(OrganisationId self, BrandShare share) {
+    public List<SelectionBrandShare> opened(OrganisationId self, SelectionBrandShare share) {
         return share.with(unitContentFinder.items(self, share));
     }
 
     /** The items of a share, also of a unit. */
-    public Pieces pieces(OrganisationId self, BrandShare share) {
-        return Pieces.ofItems(unitContentFinder.items(self, share));
+    public ItemSet pieces(OrganisationId self, SelectionBrandShare share) {
+        return ItemSet.ofItems(unitContentFinder.items(self, share));
     }
 
     /** The items that a translated selection names one by one. Scattered codes can take several shares; ranges must fit into one entry. */
-    public ResolvedSelection withoutUnits(OrganisationId self, Selection selection) {
+    public ResolvedSelection withoutUnits(OrganisationId self, GoodsSelection selection) {
         SelectedItems selected = SelectedItems.of(selection, self, visibleCodeReader);
-        List<Refusal> refusals = new ArrayList<>(selected.refusals());
-        List<BrandShare> shares = new ArrayList<>();
+        List<MovementRefusal> refusals = new ArrayList<>(selected.refusals());
+        List<SelectionBrandShare> shares = new ArrayList<>();
         selected.byBrand().forEach((brand, some) -> {
             if (selection.isScanned()
                     || (some.count() <= Limits.ENTRY_ITEMS_MAX
-                            && ItemLists.ranges(some.items()) <= Limits.ENTRY_RANGES_MAX)) {
-                shares.addAll(BrandShare.portions(party(self, brand), some.products(), some.items()));
+                            && ItemListJoiner.ranges(some.items()) <= Limits.ENTRY_RANGES_MAX)) {
+                shares.addAll(SelectionBrandShare.portions(party(self, brand), some.products(), some.items()));
             } else {
-                refusals.add(new Refusal("", "capture.too-much"));
+                refusals.add(new MovementRefusal("", "capture.too-much"));
             }
         });
         return new ResolvedSelection(shares, refusals);
@@ -109,10 +110,11 @@ public class SelectionResolver {
     }
 
     /** The units that this organisation may move, by the name that was given; faults of the others go to {@code wrong}. */
-    public Map<String, BrandShare> units(OrganisationId self, Collection<String> named, Consumer<Refusal> wrong) {
+    public Map<String, SelectionBrandShare> units(
+            OrganisationId self, Collection<String> named, Consumer<MovementRefusal> wrong) {
         Map<String, UnitContentFinder.Content> contents =
                 named.isEmpty() ? Map.of() : unitContentFinder.ofNewest(self, named);
-        Map<String, BrandShare> shares = new LinkedHashMap<>();
+        Map<String, SelectionBrandShare> shares = new LinkedHashMap<>();
         for (String name : named) {
             share(self, name, Optional.ofNullable(contents.get(name)), wrong)
                     .ifPresent(share -> shares.put(name, share));
@@ -121,8 +123,12 @@ public class SelectionResolver {
     }
 
     /** The same for one unit among goods that were read before. */
-    public Optional<BrandShare> unitAmong(
-            OrganisationId self, ExpectedGoods goods, String name, Optional<String> id, Consumer<Refusal> wrong) {
+    public Optional<SelectionBrandShare> unitAmong(
+            OrganisationId self,
+            ExpectedGoods goods,
+            String name,
+            Optional<String> id,
+            Consumer<MovementRefusal> wrong) {
         return share(
                 self,
                 name,
@@ -133,23 +139,27 @@ public class SelectionResolver {
     }
 
     /** All goods in one unit are of one brand. */
-    private Optional<BrandShare> share(
-            OrganisationId self, String name, Optional<UnitContentFinder.Content> content, Consumer<Refusal> wrong) {
+    private Optional<SelectionBrandShare> share(
+            OrganisationId self,
+            String name,
+            Optional<UnitContentFinder.Content> content,
+            Consumer<MovementRefusal> wrong) {
         List<BatchItems> items = content.map(UnitContentFinder.Content::items).orElse(List.of());
         List<IssuedBatch> batches = items.stream()
                 .flatMap(some -> visibleCodeReader.findBatch(self, some.batch()).stream())
                 .toList();
         if (batches.isEmpty()) {
-            wrong.accept(new Refusal(name.trim(), content.isEmpty() ? "capture.unknown-unit" : "capture.empty-unit"));
+            wrong.accept(new MovementRefusal(
+                    name.trim(), content.isEmpty() ? "capture.unknown-unit" : "capture.empty-unit"));
             return Optional.empty();
         }
         OrganisationId brand = batches.getFirst().brand();
-        return content.map(found -> new BrandShare(
+        return content.map(found -> new SelectionBrandShare(
                 party(self, brand),
                 brand.equals(self),
                 Goods.unit(found.unit()),
                 batches.stream().map(IssuedBatch::productId).collect(Collectors.toSet()),
-                ItemLists.count(items)));
+                ItemListJoiner.count(items)));
     }
 
     /** Visible codes belong to brands for which this organisation has a party, so there is one. */

@@ -44,7 +44,7 @@ class UnitContentFinder {
         this.projector = projector;
     }
 
-    List<BatchItems> items(OrganisationId self, BrandShare share) {
+    List<BatchItems> items(OrganisationId self, SelectionBrandShare share) {
         return share.goods() instanceof Goods.OfUnit unit
                 ? read(self, List.of(unit.unit())).contents(unit.unit())
                 : share.items();

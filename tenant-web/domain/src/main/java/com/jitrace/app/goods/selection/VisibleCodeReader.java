@@ -4,8 +4,8 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.code.LabelText;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.code.ScannedLabelText;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.goods.unit.UnitNumber;
@@ -69,12 +69,14 @@ public class VisibleCodeReader {
             Code code = codes.get(text);
             if (code != null
                     && !text.contains(code.value())
-                    && !LabelText.code(text).equals(Optional.of(code))) {
+                    && !ScannedLabelText.code(text).equals(Optional.of(code))) {
                 plain.put(text, code.value());
             } else if ((code == null
                             || (text.length() > Code.LENGTH
                                     && codeLookup.issuer(code).isEmpty()))
-                    && LabelText.printed(text).filter(PrintedSerial::hasGtin).isPresent()) {
+                    && ScannedLabelText.printed(text)
+                            .filter(PrintedSerial::hasGtin)
+                            .isPresent()) {
                 others.add(text);
             } else if (code == null && UnitNumber.isOwn(text)) {
                 others.add(text);
@@ -92,11 +94,13 @@ public class VisibleCodeReader {
     }
 
     /** These refusals of texts that named no item, with the true reason for those that fit several. */
-    public List<Refusal> explained(OrganisationId self, List<Refusal> unread) {
+    public List<MovementRefusal> explained(OrganisationId self, List<MovementRefusal> unread) {
         Set<String> ambiguous =
-                ambiguous(self, unread.stream().map(Refusal::subject).toList());
+                ambiguous(self, unread.stream().map(MovementRefusal::subject).toList());
         return unread.stream()
-                .map(one -> ambiguous.contains(one.subject()) ? new Refusal(one.subject(), "capture.ambiguous") : one)
+                .map(one -> ambiguous.contains(one.subject())
+                        ? new MovementRefusal(one.subject(), "capture.ambiguous")
+                        : one)
                 .toList();
     }
 

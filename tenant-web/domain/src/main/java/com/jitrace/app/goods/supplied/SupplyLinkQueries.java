@@ -2,7 +2,7 @@ package com.jitrace.app.goods.supplied;
 
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -62,13 +62,13 @@ public class SupplyLinkQueries {
 
     /** Empty if its supply was voided. */
     public Optional<ItemName> standInOf(String ref, int index) {
-        return where(standing(ref, new Run.Span(index, index))).stream()
+        return where(standing(ref, new ItemStateRun.Span(index, index))).stream()
                 .flatMap(pairs -> pairs.standInOf(index).stream())
                 .findFirst();
     }
 
     /** Those of these items that are with a customer by a supply that stands, and perhaps their neighbours. */
-    public BitSet supplied(String ref, Run.Span items) {
+    public BitSet supplied(String ref, ItemStateRun.Span items) {
         BitSet all = new BitSet();
         where(standing(ref, items)).forEach(pairs -> all.or(pairs.supplied()));
         return all;
@@ -98,7 +98,9 @@ public class SupplyLinkQueries {
     /** Whether one of these parties has supplied the item, and that was voided. */
     public boolean isVoided(Collection<String> parties, String ref, int index) {
         return where(Sql.of(
-                        "voided_at > 0 AND party IN (?) AND ?", parties, overlapping(ref, new Run.Span(index, index))))
+                        "voided_at > 0 AND party IN (?) AND ?",
+                        parties,
+                        overlapping(ref, new ItemStateRun.Span(index, index))))
                 .stream()
                 .anyMatch(pairs -> pairs.standInOf(index).isPresent());
     }
@@ -109,11 +111,11 @@ public class SupplyLinkQueries {
                 .first(session, row -> row.getLong("voided_at"));
     }
 
-    private static Sql standing(String ref, Run.Span items) {
+    private static Sql standing(String ref, ItemStateRun.Span items) {
         return Sql.of("voided_at = 0 AND ?", overlapping(ref, items));
     }
 
-    private static Sql overlapping(String ref, Run.Span items) {
+    private static Sql overlapping(String ref, ItemStateRun.Span items) {
         return Sql.of("ref = ? AND first_index <= ? AND last_index >= ?", ref, items.last(), items.first());
     }
 

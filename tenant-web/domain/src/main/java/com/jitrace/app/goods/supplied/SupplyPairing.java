@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.supplied;
 
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.chain.entry.ItemName;
 import com.jitrace.chain.entry.Ranges;
 import java.util.BitSet;
@@ -22,8 +22,8 @@ public record SupplyPairing(String ref, Ranges items, String standInRef, BitSet 
                 .toArray();
     }
 
-    public Run.Span span() {
-        return new Run.Span(items.ranges().getFirst().first(), items.last());
+    public ItemStateRun.Span span() {
+        return new ItemStateRun.Span(items.ranges().getFirst().first(), items.last());
     }
 
     /** The stand-ins of those pairs that have not ended. */

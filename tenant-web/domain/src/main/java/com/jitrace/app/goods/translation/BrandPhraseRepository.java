@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.text.PhraseBook;
+import com.jitrace.app.text.BrandTranslations;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.hibernate.Session;
 @ApplicationScoped
 public class BrandPhraseRepository {
 
-    private static final QueryCache.Query<PhraseBook> BOOK =
+    private static final QueryCache.Query<BrandTranslations> BOOK =
             new QueryCache.Query<>(book -> 4 * book.toString().length(), "brand_phrase");
 
     private final Databases databases;
@@ -33,34 +33,40 @@ public class BrandPhraseRepository {
     }
 
     /** Call it outside transactions. */
-    public PhraseBook of(OrganisationId brand, List<String> originals) {
+    public BrandTranslations of(OrganisationId brand, List<String> originals) {
         return databases.readOnly(brand, () -> cache.get(BOOK, originals, () -> read(originals)));
     }
 
-    public PhraseBook read(List<String> originals) {
-        return new PhraseBook(Sql.of(
+    public BrandTranslations read(List<String> originals) {
+        return new BrandTranslations(Sql.of(
                         "SELECT * FROM brand_phrase WHERE original_hash IN (?)",
-                        originals.stream().distinct().map(BrandPhrase::hashOf).toList())
-                .list(session, BrandPhrase.class)
+                        originals.stream()
+                                .distinct()
+                                .map(TranslatedBrandText::hashOf)
+                                .toList())
+                .list(session, TranslatedBrandText.class)
                 .stream()
                 .collect(Collectors.groupingBy(
-                        phrase -> PhraseBook.key(phrase.original()),
-                        Collectors.toMap(BrandPhrase::language, BrandPhrase::translation))));
+                        phrase -> BrandTranslations.key(phrase.original()),
+                        Collectors.toMap(TranslatedBrandText::language, TranslatedBrandText::translation))));
     }
 
     /** @param phrases without faults, and each with a translation */
-    public void store(List<BrandPhrase> phrases) {
+    public void store(List<TranslatedBrandText> phrases) {
         Sql.insert(
                 session,
                 "INSERT INTO brand_phrase (original_hash, language, original, translation)",
                 phrases.stream()
                         .map(one -> List.of(
-                                BrandPhrase.hashOf(one.original()), one.language(), one.original(), one.translation()))
+                                TranslatedBrandText.hashOf(one.original()),
+                                one.language(),
+                                one.original(),
+                                one.translation()))
                         .toList(),
                 " ON DUPLICATE KEY UPDATE translation = VALUES(translation)");
     }
 
-    ListRows<BrandPhrase> page(ListQuery query) {
+    ListRows<TranslatedBrandText> page(ListQuery query) {
         SqlList list = new SqlList(
                         "original_hash, language",
                         Sql.of("brand_phrase WHERE ?", SqlList.containing(query.text(), "original, translation")),
@@ -68,7 +74,8 @@ public class BrandPhraseRepository {
                 .sortable("original", "LEFT(original, 100)")
                 .sortable("language", "language")
                 .sortable("translation", "LEFT(translation, 100)");
-        return list.read(session, query, rest -> Sql.of("SELECT * FROM ?", rest).list(session, BrandPhrase.class));
+        return list.read(
+                session, query, rest -> Sql.of("SELECT * FROM ?", rest).list(session, TranslatedBrandText.class));
     }
 
     void delete(String id) {

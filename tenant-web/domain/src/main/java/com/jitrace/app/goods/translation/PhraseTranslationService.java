@@ -23,13 +23,13 @@ public class PhraseTranslationService {
         this.brandPhraseRepository = brandPhraseRepository;
     }
 
-    public ListRows<BrandPhrase> page(ListQuery query) {
+    public ListRows<TranslatedBrandText> page(ListQuery query) {
 
         return unitOfWork.inTransaction(() -> brandPhraseRepository.page(query));
     }
 
     /** Returns why nothing was stored. */
-    public List<FieldFault> keep(BrandPhrase phrase) {
+    public List<FieldFault> keep(TranslatedBrandText phrase) {
         if (!phrase.faults().isEmpty()) {
             return phrase.faults();
         } else if (phrase.translation().isEmpty()) {

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.transport;
 
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import java.util.SortedMap;
 
 /**
@@ -11,4 +11,4 @@ import java.util.SortedMap;
  * @param open whether the transport is still on its way
  */
 public record AddedWaypoints(
-        String trackingNumber, int stored, int skipped, SortedMap<Integer, Sentence> refused, boolean open) {}
+        String trackingNumber, int stored, int skipped, SortedMap<Integer, LocalisableMessage> refused, boolean open) {}

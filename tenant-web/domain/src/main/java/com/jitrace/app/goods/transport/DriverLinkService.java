@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.organisation.credential.SecretTokens;
-import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -67,7 +67,7 @@ public class DriverLinkService {
                         throw new AccessDeniedException(
                                 "only its opener, brand or forwarder replaces the link of another party");
                     }
-                    Grantor maker = visibleTransportQueries.linkMaker();
+                    AccessGrantor maker = visibleTransportQueries.linkMaker();
                     String token = found.transport().id() + found.party() + SecretTokens.random(random);
                     long until = unitOfWork.now() + VALID_MAX.toMillis();
                     return unitOfWork.inDatabaseOf(found.brand(), () -> {

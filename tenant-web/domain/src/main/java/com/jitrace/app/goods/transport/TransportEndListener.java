@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.transport;
 
 import com.jitrace.app.geo.ImplausibleTravel;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.event.StoredEvent;
@@ -112,10 +112,10 @@ class TransportEndListener implements DomainEventListener {
     }
 
     private Progress progress(Transport transport) {
-        Pieces left = TransportItems.pieces(transportRepository.items(transport.id()));
+        ItemSet left = TransportItems.pieces(transportRepository.items(transport.id()));
         List<ItemEvent> steps = left.stretches().stream()
                 .collect(Collectors.groupingBy(
-                        Pieces.Stretch::ref, Collectors.mapping(Pieces.Stretch::span, Collectors.toList())))
+                        ItemSet.Stretch::ref, Collectors.mapping(ItemSet.Stretch::span, Collectors.toList())))
                 .entrySet()
                 .stream()
                 .flatMap(batch -> itemEventRepository.near(batch.getKey(), batch.getValue(), Long.MAX_VALUE).stream())
@@ -124,7 +124,7 @@ class TransportEndListener implements DomainEventListener {
                 .toList();
         Optional<ItemEvent> receipt = Optional.empty();
         for (ItemEvent step : steps) {
-            Pieces named = Pieces.of(step.ref(), step.first(), step.last());
+            ItemSet named = ItemSet.of(step.ref(), step.first(), step.last());
             if (receipt.isEmpty()
                     && step.act().equals("receive")
                     && !left.and(named).isEmpty()) {

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.transport;
 
-import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import java.util.List;
 
 /**
@@ -10,9 +10,9 @@ import java.util.List;
  * @param unit the label of the case or pallet that it names, or ""
  */
 public record TransportItems(long leafIndex, String ref, int firstIndex, int lastIndex, String unit) {
-    public static Pieces pieces(List<TransportItems> all) {
-        return Pieces.of(all.stream()
-                .map(some -> new Pieces.Stretch(some.ref, new Run.Span(some.firstIndex, some.lastIndex)))
+    public static ItemSet pieces(List<TransportItems> all) {
+        return ItemSet.of(all.stream()
+                .map(some -> new ItemSet.Stretch(some.ref, new ItemStateRun.Span(some.firstIndex, some.lastIndex)))
                 .toList());
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.transport;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
@@ -31,9 +31,9 @@ public class TransportQueries {
      * @param points enough for a map, the oldest first
      * @param certified how many of all points the chain has a commitment to
      */
-    public record TransportWay(VisibleTransport seen, Pieces goods, List<Waypoint> points, int certified) {}
+    public record TransportWay(VisibleTransport seen, ItemSet goods, List<Waypoint> points, int certified) {}
 
-    public record ImplausibleDelivery(Transport transport, Pieces goods) {}
+    public record ImplausibleDelivery(Transport transport, ItemSet goods) {}
 
     private final UnitOfWork unitOfWork;
     private final VisibleTransportQueries visibleTransportQueries;
@@ -69,7 +69,7 @@ public class TransportQueries {
     }
 
     /** Those that have carried any of these items, newest first. */
-    public List<Transport> of(Pieces items) {
+    public List<Transport> of(ItemSet items) {
         return visibleTransportQueries.carrying(items, ROWS_MAX).stream()
                 .filter(one -> !one.asForwarder())
                 .map(VisibleTransport::transport)
@@ -88,7 +88,7 @@ public class TransportQueries {
                         () -> new TransportWay(
                                 found,
                                 found.asForwarder()
-                                        ? Pieces.NONE
+                                        ? ItemSet.NONE
                                         : TransportItems.pieces(transportRepository.items(id)),
                                 waypointRepository.thinned(found.transport(), DRAWN_POINTS_MAX),
                                 transportLegRepository.certifiedPoints(id))));

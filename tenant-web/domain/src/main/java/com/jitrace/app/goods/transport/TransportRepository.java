@@ -1,12 +1,12 @@
 package com.jitrace.app.goods.transport;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
-import com.jitrace.app.organisation.grantor.Grantor;
-import com.jitrace.app.organisation.grantor.GrantorFactQueries;
+import com.jitrace.app.organisation.grantor.AccessGrantor;
+import com.jitrace.app.organisation.grantor.GrantorColumnQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.app.sync.projection.EntryCertified;
@@ -55,7 +55,7 @@ public class TransportRepository {
     }
 
     /** The condition for transports that have any of these items or units. */
-    static Sql carrying(Pieces items, Collection<String> units) {
+    static Sql carrying(ItemSet items, Collection<String> units) {
         List<Sql> ranges = Stream.concat(
                         Stream.of(Sql.of("unit IN (?)", units)),
                         items.stretches().stream()
@@ -143,14 +143,14 @@ public class TransportRepository {
         set(id, "received_at = ?, received_in = ?, receipt_km = ?", receivedAt, region, receiptKm);
     }
 
-    void setLink(String id, String token, String party, long until, Grantor maker) {
+    void setLink(String id, String token, String party, long until, AccessGrantor maker) {
         set(
                 id,
                 "token_hash = ?, link_party = ?, link_until = ?, ?",
                 SecretTokens.sha256(token),
                 party,
                 until,
-                GrantorFactQueries.assignments(maker));
+                GrantorColumnQueries.assignments(maker));
     }
 
     void setLastPosition(Transport transport, Waypoint last, int jumpKm, long sealDue) {
@@ -181,12 +181,12 @@ public class TransportRepository {
     }
 
     /** Empty without a link that lasts beyond this time. */
-    Optional<Grantor> linkMaker(String id, long now) {
+    Optional<AccessGrantor> linkMaker(String id, long now) {
         return Sql.of(
-                        "SELECT " + GrantorFactQueries.COLUMNS + " FROM transport WHERE id = ? AND link_until > ?",
+                        "SELECT " + GrantorColumnQueries.COLUMNS + " FROM transport WHERE id = ? AND link_until > ?",
                         id,
                         now)
-                .first(session, GrantorFactQueries::read);
+                .first(session, GrantorColumnQueries::read);
     }
 
     public void endAllLinks() {

@@ -2,9 +2,9 @@ package com.jitrace.app.goods.transport;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
@@ -63,7 +63,7 @@ public class VisibleTransportQueries {
     }
 
     /** The newest ones that have any of these items. */
-    List<VisibleTransport> carrying(Pieces items, int rowsMax) {
+    List<VisibleTransport> carrying(ItemSet items, int rowsMax) {
         return where(TransportRepository.carrying(items, List.of()), rowsMax);
     }
 
@@ -172,7 +172,7 @@ public class VisibleTransportQueries {
     }
 
     /** The signed-in account, as a driver's link stores it. */
-    Grantor linkMaker() {
+    AccessGrantor linkMaker() {
         return grantorQueries.ofLink(unitOfWork.user());
     }
 

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
-import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.chain.entry.Note;
@@ -26,7 +26,7 @@ class WaypointAnchorTask implements ScheduledTask {
 
     private final UnitOfWork unitOfWork;
     private final OrganisationDirectory organisationDirectory;
-    private final ChainRules rules;
+    private final ChainRulesVersion rules;
     private final Outbox outbox;
     private final ChainGateway chain;
     private final TransportLegRepository transportLegRepository;
@@ -37,7 +37,7 @@ class WaypointAnchorTask implements ScheduledTask {
     WaypointAnchorTask(
             UnitOfWork unitOfWork,
             OrganisationDirectory organisationDirectory,
-            ChainRules rules,
+            ChainRulesVersion rules,
             Outbox outbox,
             ChainGateway chain,
             TransportLegRepository transportLegRepository,

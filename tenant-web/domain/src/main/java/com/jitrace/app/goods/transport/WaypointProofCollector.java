@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.transport;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -38,7 +38,7 @@ public class WaypointProofCollector {
     }
 
     /** Empty when there are too many. Call it outside transactions. */
-    public Optional<WayProof> of(Pieces items) {
+    public Optional<WayProof> of(ItemSet items) {
         List<VisibleTransport> found = visibleTransportQueries.carrying(items, Integer.MAX_VALUE).stream()
                 .filter(one -> !one.asForwarder())
                 .toList();

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.transport;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -18,7 +18,7 @@ public class WaypointService {
     private static final int TRANSPORTS_OF_A_LOAD_MAX = 200;
 
     /** Goods as an event names them: by tracking numbers, items, or the labels of shipped units. */
-    public record NamedLoad(Set<String> trackingNumbers, Pieces items, Set<String> units) {
+    public record NamedLoad(Set<String> trackingNumbers, ItemSet items, Set<String> units) {
         private boolean isIn(OpenShipment shipment) {
             return shipment.goods().stream().map(TransportItems::unit).anyMatch(units::contains)
                     || !TransportItems.pieces(shipment.goods()).and(items).isEmpty();

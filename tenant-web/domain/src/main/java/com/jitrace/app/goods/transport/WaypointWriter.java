@@ -3,7 +3,7 @@ package com.jitrace.app.goods.transport;
 import com.jitrace.app.geo.ImplausibleTravel;
 import com.jitrace.app.geo.ImplausibleTravel.Fix;
 import com.jitrace.app.organisation.event.EventPublisher;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -44,7 +44,7 @@ class WaypointWriter {
     AddedWaypoints write(
             Transport transport, List<ReportedPosition> reported, Waypoint.WaypointSource source, String party) {
         long now = clock.millis();
-        SortedMap<Integer, Sentence> refused = new TreeMap<>();
+        SortedMap<Integer, LocalisableMessage> refused = new TreeMap<>();
         IntStream.range(0, reported.size())
                 .forEach(index -> reported.get(index).fault(transport, now).ifPresent(why -> refused.put(index, why)));
         List<Integer> byTime = IntStream.range(0, reported.size())
@@ -63,7 +63,7 @@ class WaypointWriter {
             Fix fix = reported.get(index).fix();
             int number = transport.points() + added.size() + 1;
             if (number > WAYPOINTS_MAX) {
-                refused.put(index, Sentence.of("waypoint.too-many", WAYPOINTS_MAX));
+                refused.put(index, LocalisableMessage.of("waypoint.too-many", WAYPOINTS_MAX));
             } else if (way.putIfAbsent(minute(fix), fix) == null) {
                 added.add(new Waypoint(
                         number,

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.unit;
 
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -53,7 +53,7 @@ public record Sscc(String value) {
         return Optional.of(
                         PLAIN.matcher(typed).matches()
                                 ? typed
-                                : LabelText.of(typed).sscc())
+                                : ScannedLabelText.of(typed).sscc())
                 .filter(digits -> !digits.isEmpty())
                 .or(() -> digitsOfNumber(typed));
     }

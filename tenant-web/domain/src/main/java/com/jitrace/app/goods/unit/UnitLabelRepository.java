@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.unit;
 
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -58,7 +58,7 @@ public class UnitLabelRepository {
     public static Optional<String> numberIn(String scanned) {
         return UnitNumber.read(scanned)
                 .map(UnitNumber::value)
-                .or(() -> LabelText.printed(scanned)
+                .or(() -> ScannedLabelText.printed(scanned)
                         .filter(PrintedSerial::hasGtin)
                         .map(PrintedSerial::name));
     }

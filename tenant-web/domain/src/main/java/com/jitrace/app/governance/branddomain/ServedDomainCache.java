@@ -2,7 +2,7 @@ package com.jitrace.app.governance.branddomain;
 
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.organisation.domainvalidation.DomainName;
-import com.jitrace.app.organisation.tenancy.ControlSnapshot;
+import com.jitrace.app.organisation.tenancy.ControlDatabaseSnapshot;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -23,7 +23,7 @@ public class ServedDomainCache {
     private final Databases databases;
     private final BaseUrl platform;
     private final String platformHost;
-    private final ControlSnapshot<Map<String, ServedDomain>> byName;
+    private final ControlDatabaseSnapshot<Map<String, ServedDomain>> byName;
     private final BrandDomainRepository brandDomainRepository;
 
     @Inject
@@ -31,7 +31,8 @@ public class ServedDomainCache {
         this.databases = databases;
         this.platform = platform;
         this.platformHost = platform.host();
-        this.byName = new ControlSnapshot<>(databases, clock, Map.of(), () -> brandDomainRepository.served(platform));
+        this.byName =
+                new ControlDatabaseSnapshot<>(databases, clock, Map.of(), () -> brandDomainRepository.served(platform));
         this.brandDomainRepository = brandDomainRepository;
     }
 

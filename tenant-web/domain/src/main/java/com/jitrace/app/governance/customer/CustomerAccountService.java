@@ -23,8 +23,8 @@ public class CustomerAccountService {
     private final OrganisationDirectory organisationDirectory;
     private final CurrentUser user;
     private final Clock clock;
-    private final CustomerQueries customerQueries;
-    private final CustomerDirectoryQueries customerDirectoryQueries;
+    private final LicenceUsageQueries licenceUsageQueries;
+    private final CustomerListQueries customerListQueries;
     private final LicencePlanRepository licencePlanRepository;
     private final LicenceRequestRepository licenceRequestRepository;
     private final SuspensionQueries suspensionQueries;
@@ -35,8 +35,8 @@ public class CustomerAccountService {
             OrganisationDirectory organisationDirectory,
             CurrentUser user,
             Clock clock,
-            CustomerQueries customerQueries,
-            CustomerDirectoryQueries customerDirectoryQueries,
+            LicenceUsageQueries licenceUsageQueries,
+            CustomerListQueries customerListQueries,
             LicencePlanRepository licencePlanRepository,
             LicenceRequestRepository licenceRequestRepository,
             SuspensionQueries suspensionQueries) {
@@ -44,8 +44,8 @@ public class CustomerAccountService {
         this.organisationDirectory = organisationDirectory;
         this.user = user;
         this.clock = clock;
-        this.customerQueries = customerQueries;
-        this.customerDirectoryQueries = customerDirectoryQueries;
+        this.licenceUsageQueries = licenceUsageQueries;
+        this.customerListQueries = customerListQueries;
         this.licencePlanRepository = licencePlanRepository;
         this.licenceRequestRepository = licenceRequestRepository;
         this.suspensionQueries = suspensionQueries;
@@ -58,14 +58,14 @@ public class CustomerAccountService {
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public MonthlyUsage ownUsage(YearMonth month) {
-        List<String> granted = databases.readOnlyControl(() -> customerQueries.licencesGrantedIn(month));
+        List<String> granted = databases.readOnlyControl(() -> licenceUsageQueries.licencesGrantedIn(month));
         return databases.inTransaction(
-                user.required().organisation(), () -> customerQueries.monthlyUsage(month, granted));
+                user.required().organisation(), () -> licenceUsageQueries.monthlyUsage(month, granted));
     }
 
     /** The brands that have not left, by name. */
     public List<CustomerAccount> all() {
-        return databases.withoutCountingAsUse(() -> databases.readOnlyControl(customerDirectoryQueries::brands).stream()
+        return databases.withoutCountingAsUse(() -> databases.readOnlyControl(customerListQueries::brands).stream()
                 .filter(brand -> !brand.ended())
                 .map(brand -> read(brand.id(), brand.name()))
                 .toList());
@@ -96,7 +96,7 @@ public class CustomerAccountService {
                 () -> new CustomerAccount(
                         brand.value(),
                         name,
-                        customerQueries.licenceBalance(now),
+                        licenceUsageQueries.licenceBalance(now),
                         plan,
                         request,
                         suspensionQueries.find()));

@@ -15,11 +15,11 @@ import java.util.Set;
 @ApplicationScoped
 class CustomerNotifications {
 
-    private final CustomerDirectoryQueries customerDirectoryQueries;
+    private final CustomerListQueries customerListQueries;
 
     @Inject
-    CustomerNotifications(CustomerDirectoryQueries customerDirectoryQueries) {
-        this.customerDirectoryQueries = customerDirectoryQueries;
+    CustomerNotifications(CustomerListQueries customerListQueries) {
+        this.customerListQueries = customerListQueries;
     }
 
     @Produces
@@ -28,8 +28,7 @@ class CustomerNotifications {
                 .on(CustomerNews.TYPE, CustomerNews.class, news -> {
                     NotificationRecipients to = news.forOperators()
                             ? new NotificationRecipients.InOrganisations(
-                                    databases.readOnlyControl(customerDirectoryQueries::operators),
-                                    Set.of(Role.OPERATOR))
+                                    databases.readOnlyControl(customerListQueries::operators), Set.of(Role.OPERATOR))
                             : NotificationRecipients.roles(Role.BRAND_ADMIN);
                     return to.get(news.kind(), news.argument(), "/console/" + news.page() + ".xhtml");
                 });

@@ -22,18 +22,15 @@ public class ExpiringLicenceFinder {
 
     private final Databases databases;
     private final Clock clock;
-    private final CustomerDirectoryQueries customerDirectoryQueries;
+    private final CustomerListQueries customerListQueries;
     private final RightsQueries rightsQueries;
 
     @Inject
     ExpiringLicenceFinder(
-            Databases databases,
-            Clock clock,
-            CustomerDirectoryQueries customerDirectoryQueries,
-            RightsQueries rightsQueries) {
+            Databases databases, Clock clock, CustomerListQueries customerListQueries, RightsQueries rightsQueries) {
         this.databases = databases;
         this.clock = clock;
-        this.customerDirectoryQueries = customerDirectoryQueries;
+        this.customerListQueries = customerListQueries;
         this.rightsQueries = rightsQueries;
     }
 
@@ -42,12 +39,12 @@ public class ExpiringLicenceFinder {
         long now = clock.millis();
         Map<String, Long> endByParty = new HashMap<>();
 
-        for (OrganisationId operators : databases.readOnlyControl(customerDirectoryQueries::operators)) {
+        for (OrganisationId operators : databases.readOnlyControl(customerListQueries::operators)) {
             databases
                     .withoutCountingAsUse(() -> databases.readOnly(operators, rightsQueries::lastLicenceEndByBrand))
                     .forEach((party, end) -> endByParty.merge(party, end, Math::max));
         }
-        return databases.readOnlyControl(customerDirectoryQueries::brands).stream()
+        return databases.readOnlyControl(customerListQueries::brands).stream()
                 .filter(brand -> !brand.ended())
                 .map(brand -> {
                     long until = endByParty.getOrDefault(brand.party(), Long.MAX_VALUE);

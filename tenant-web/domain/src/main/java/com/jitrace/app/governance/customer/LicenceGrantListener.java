@@ -23,7 +23,7 @@ class LicenceGrantListener implements DomainEventListener {
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final NotificationCreator notificationCreator;
-    private final CustomerQueries customerQueries;
+    private final LicenceUsageQueries licenceUsageQueries;
     private final LicencePlanRepository licencePlanRepository;
     private final LicenceRequestRepository licenceRequestRepository;
 
@@ -32,13 +32,13 @@ class LicenceGrantListener implements DomainEventListener {
             Databases databases,
             OrganisationDirectory organisationDirectory,
             NotificationCreator notificationCreator,
-            CustomerQueries customerQueries,
+            LicenceUsageQueries licenceUsageQueries,
             LicencePlanRepository licencePlanRepository,
             LicenceRequestRepository licenceRequestRepository) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.notificationCreator = notificationCreator;
-        this.customerQueries = customerQueries;
+        this.licenceUsageQueries = licenceUsageQueries;
         this.licencePlanRepository = licencePlanRepository;
         this.licenceRequestRepository = licenceRequestRepository;
     }
@@ -63,7 +63,7 @@ class LicenceGrantListener implements DomainEventListener {
         }
         String id = event.as(EntryCertified.class).subject();
         List<LicenceBalance.HeldLicence> all = databases
-                .readOnly(organisation, () -> customerQueries.licenceBalance(event.happenedAt()))
+                .readOnly(organisation, () -> licenceUsageQueries.licenceBalance(event.happenedAt()))
                 .licences();
         Optional<Long> codes = all.stream()
                 .filter(one -> one.id().equals(id))

@@ -1,6 +1,6 @@
 package com.jitrace.app.governance.customer;
 
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
@@ -34,7 +34,7 @@ class LicenceRequestRepository {
     }
 
     /** Opens a request for this plan; false if the brand has one. */
-    boolean open(OrganisationId brand, LicencePlan plan, SignedIn by, long now) {
+    boolean open(OrganisationId brand, LicencePlan plan, SignedInUser by, long now) {
         Sql.of("SELECT id FROM organisation WHERE id = ? FOR UPDATE", brand.value())
                 .texts(session);
         if (Sql.of("SELECT COUNT(*) FROM licence_request WHERE organisation_id = ?", brand.value())

@@ -2,7 +2,7 @@ package com.jitrace.app.governance.customer;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
@@ -37,7 +37,7 @@ public class LicenceRequestService {
 
     /** Asks for the plan with this id, or with "" for the brand's usual licence. Returns the faults; none if the request is open. */
     public List<FieldFault> request(String planId) {
-        SignedIn admin = unitOfWork.user();
+        SignedInUser admin = unitOfWork.user();
         Optional<LicencePlan> plan = planId.isEmpty()
                 ? Optional.of(customerAccountService.own().usualLicence())
                 : unitOfWork.inControlDatabase(() -> licencePlanRepository.find(planId));

@@ -29,7 +29,7 @@ class LicenceWarningTask implements ScheduledTask {
     private final ProjectionProgress progress;
     private final EventPublisher eventPublisher;
     private final Clock clock;
-    private final CustomerQueries customerQueries;
+    private final LicenceUsageQueries licenceUsageQueries;
     private final CustomerStateRepository customerStateRepository;
     private final CursorRepository cursorRepository;
 
@@ -40,7 +40,7 @@ class LicenceWarningTask implements ScheduledTask {
             ProjectionProgress progress,
             EventPublisher eventPublisher,
             Clock clock,
-            CustomerQueries customerQueries,
+            LicenceUsageQueries licenceUsageQueries,
             CustomerStateRepository customerStateRepository,
             CursorRepository cursorRepository) {
         this.databases = databases;
@@ -48,7 +48,7 @@ class LicenceWarningTask implements ScheduledTask {
         this.progress = progress;
         this.eventPublisher = eventPublisher;
         this.clock = clock;
-        this.customerQueries = customerQueries;
+        this.licenceUsageQueries = licenceUsageQueries;
         this.customerStateRepository = customerStateRepository;
         this.cursorRepository = cursorRepository;
     }
@@ -62,7 +62,7 @@ class LicenceWarningTask implements ScheduledTask {
             return look -> NEVER;
         }
         return look -> {
-            LicenceBalance balance = customerQueries.licenceBalance(look.now());
+            LicenceBalance balance = licenceUsageQueries.licenceBalance(look.now());
             return unsent(balance).isEmpty() ? balance.nextChange() : look.now();
         };
     }
@@ -73,7 +73,7 @@ class LicenceWarningTask implements ScheduledTask {
         databases.inTransaction(brand, () -> {
             // a read model that is being rebuilt may lack the renewal
             if (cursorRepository.height() >= dueHeight) {
-                for (Unsent one : unsent(customerQueries.licenceBalance(clock.millis()))) {
+                for (Unsent one : unsent(licenceUsageQueries.licenceBalance(clock.millis()))) {
                     customerStateRepository.storeWarning(
                             one.shortage(), one.news().key());
                     eventPublisher.publish(one.news());

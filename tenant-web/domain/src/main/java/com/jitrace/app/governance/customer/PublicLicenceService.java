@@ -38,7 +38,7 @@ public class PublicLicenceService {
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final Clock clock;
-    private final CustomerQueries customerQueries;
+    private final LicenceUsageQueries licenceUsageQueries;
     private final LicencePlanRepository licencePlanRepository;
     private final CertifiedOwnKey certifiedOwnKey;
 
@@ -47,13 +47,13 @@ public class PublicLicenceService {
             Databases databases,
             OrganisationDirectory organisationDirectory,
             Clock clock,
-            CustomerQueries customerQueries,
+            LicenceUsageQueries licenceUsageQueries,
             LicencePlanRepository licencePlanRepository,
             CertifiedOwnKey certifiedOwnKey) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.clock = clock;
-        this.customerQueries = customerQueries;
+        this.licenceUsageQueries = licenceUsageQueries;
         this.licencePlanRepository = licencePlanRepository;
         this.certifiedOwnKey = certifiedOwnKey;
     }
@@ -86,7 +86,8 @@ public class PublicLicenceService {
     }
 
     private LicensedBrand licensed(Organisation brand) {
-        LicenceBalance balance = databases.readOnly(brand.id(), () -> customerQueries.licenceBalance(clock.millis()));
+        LicenceBalance balance =
+                databases.readOnly(brand.id(), () -> licenceUsageQueries.licenceBalance(clock.millis()));
         return new LicensedBrand(
                 brand.name(),
                 brand.domain(),

@@ -33,8 +33,8 @@ class UsageFileJob implements JobHandler {
     private final Databases databases;
     private final ProjectionProgress progress;
     private final ReadModelQueries readModelQueries;
-    private final CustomerQueries customerQueries;
-    private final CustomerDirectoryQueries customerDirectoryQueries;
+    private final LicenceUsageQueries licenceUsageQueries;
+    private final CustomerListQueries customerListQueries;
     private final LicencePlanRepository licencePlanRepository;
     private final SuspensionQueries suspensionQueries;
 
@@ -43,15 +43,15 @@ class UsageFileJob implements JobHandler {
             Databases databases,
             ProjectionProgress progress,
             ReadModelQueries readModelQueries,
-            CustomerQueries customerQueries,
-            CustomerDirectoryQueries customerDirectoryQueries,
+            LicenceUsageQueries licenceUsageQueries,
+            CustomerListQueries customerListQueries,
             LicencePlanRepository licencePlanRepository,
             SuspensionQueries suspensionQueries) {
         this.databases = databases;
         this.progress = progress;
         this.readModelQueries = readModelQueries;
-        this.customerQueries = customerQueries;
-        this.customerDirectoryQueries = customerDirectoryQueries;
+        this.licenceUsageQueries = licenceUsageQueries;
+        this.customerListQueries = customerListQueries;
         this.licencePlanRepository = licencePlanRepository;
         this.suspensionQueries = suspensionQueries;
     }
@@ -64,13 +64,13 @@ class UsageFileJob implements JobHandler {
     @Override
     public JobResult run(JobRun run) throws IOException {
         YearMonth month = YearMonth.parse(run.parameters().text("month"));
-        List<String> granted = databases.readOnlyControl(() -> customerQueries.licencesGrantedIn(month));
-        List<CustomerDirectoryQueries.BrandRow> brands = databases.readOnlyControl(customerDirectoryQueries::brands);
+        List<String> granted = databases.readOnlyControl(() -> licenceUsageQueries.licencesGrantedIn(month));
+        List<CustomerListQueries.BrandRow> brands = databases.readOnlyControl(customerListQueries::brands);
         PrivateResultFile result = new PrivateResultFile(run);
         try (Writer out = new OutputStreamWriter(result.open(), StandardCharsets.UTF_8)) {
             out.write(HEADER);
             int done = 0;
-            for (CustomerDirectoryQueries.BrandRow brand : brands) {
+            for (CustomerListQueries.BrandRow brand : brands) {
                 out.write(databases.withoutCountingAsUse(() -> line(brand, month, granted)));
                 run.progress(++done, brands.size());
             }
@@ -81,11 +81,11 @@ class UsageFileJob implements JobHandler {
                 "");
     }
 
-    private String line(CustomerDirectoryQueries.BrandRow brand, YearMonth month, List<String> granted) {
+    private String line(CustomerListQueries.BrandRow brand, YearMonth month, List<String> granted) {
         Optional<LicencePlan> plan = databases.readOnlyControl(() -> licencePlanRepository.ofBrand(brand.id()));
         long dueHeight = progress.of(brand.id()).dueHeight();
         return databases.inTransaction(brand.id(), () -> {
-            MonthlyUsage usage = customerQueries.monthlyUsage(month, granted);
+            MonthlyUsage usage = licenceUsageQueries.monthlyUsage(month, granted);
             ReadModelCursor cursor = readModelQueries.cursor();
             boolean behind =
                     cursor.height() < dueHeight && cursor.blockTime() < MonthlyUsage.start(month.plusMonths(1));
@@ -106,7 +106,7 @@ class UsageFileJob implements JobHandler {
         });
     }
 
-    private String status(CustomerDirectoryQueries.BrandRow brand) {
+    private String status(CustomerListQueries.BrandRow brand) {
         if (brand.ended()) {
             return "left";
         }

@@ -1,6 +1,6 @@
 package com.jitrace.app.governance.filing;
 
-import com.jitrace.app.governance.legal.RegistrationNumber;
+import com.jitrace.app.governance.legal.CompanyRegistrationNumber;
 import com.jitrace.app.table.FieldFault;
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ public record DomainFiling(String company, String registrationNumber, String icp
 
     public DomainFiling {
         company = company.strip();
-        registrationNumber = RegistrationNumber.tidy(registrationNumber);
+        registrationNumber = CompanyRegistrationNumber.tidy(registrationNumber);
         icp = tidy(icp);
         police = tidy(police);
         blockchain = tidy(blockchain);
@@ -62,7 +62,8 @@ public record DomainFiling(String company, String registrationNumber, String icp
         if (company.length() > CHARACTERS_MAX) {
             faults.add(FieldFault.of("company", "filing.company-bad", CHARACTERS_MAX));
         }
-        RegistrationNumber.fault(registrationNumber).ifPresent(key -> faults.add(FieldFault.of("registration", key)));
+        CompanyRegistrationNumber.fault(registrationNumber)
+                .ifPresent(key -> faults.add(FieldFault.of("registration", key)));
         checkNumber(faults, "icp", icp);
         checkNumber(faults, "police", police);
         checkNumber(faults, "blockchain", blockchain);

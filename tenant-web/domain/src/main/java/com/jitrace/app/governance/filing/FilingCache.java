@@ -1,6 +1,6 @@
 package com.jitrace.app.governance.filing;
 
-import com.jitrace.app.organisation.tenancy.ControlSnapshot;
+import com.jitrace.app.organisation.tenancy.ControlDatabaseSnapshot;
 import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -11,13 +11,13 @@ import java.util.Map;
 /** Holds the filings and verification files of all domains in memory, so that a public page costs no query. */
 @ApplicationScoped
 class FilingCache {
-    private record ByDomain(Map<String, DomainFiling> filings, Map<String, List<VerificationFile>> files) {}
+    private record ByDomain(Map<String, DomainFiling> filings, Map<String, List<DomainVerificationFile>> files) {}
 
-    private final ControlSnapshot<ByDomain> stored;
+    private final ControlDatabaseSnapshot<ByDomain> stored;
 
     @Inject
     FilingCache(Databases databases, Clock clock, FilingRepository repository) {
-        this.stored = new ControlSnapshot<>(
+        this.stored = new ControlDatabaseSnapshot<>(
                 databases,
                 clock,
                 new ByDomain(Map.of(), Map.of()),
@@ -28,7 +28,7 @@ class FilingCache {
         return stored.get().filings().getOrDefault(domain, DomainFiling.NONE);
     }
 
-    List<VerificationFile> files(String domain) {
+    List<DomainVerificationFile> files(String domain) {
         return stored.get().files().getOrDefault(domain, List.of());
     }
 

@@ -34,14 +34,14 @@ class FilingRepository {
                 .collect(Collectors.toUnmodifiableMap(FilingRow::domain, FilingRow::filing));
     }
 
-    Map<String, List<VerificationFile>> filesByDomain() {
+    Map<String, List<DomainVerificationFile>> filesByDomain() {
         return Sql.of("SELECT domain, name, content FROM verification_file ORDER BY name")
                 .list(session, FileRow.class)
                 .stream()
                 .collect(Collectors.groupingBy(
                         FileRow::domain,
                         Collectors.mapping(
-                                row -> new VerificationFile(row.name(), row.content()),
+                                row -> new DomainVerificationFile(row.name(), row.content()),
                                 Collectors.toUnmodifiableList())));
     }
 
@@ -60,7 +60,7 @@ class FilingRepository {
                 .execute(session);
     }
 
-    void save(String domain, VerificationFile file) {
+    void save(String domain, DomainVerificationFile file) {
         Sql.of(
                         "REPLACE INTO verification_file (validated_name, domain, name, content) VALUES (NULLIF(?, ''), ?)",
                         domain,

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
@@ -51,14 +51,14 @@ public class FilingService {
         return filings.filing(domain).withBlockchainOf(filings.filing(PLATFORM)).lines();
     }
 
-    public Optional<VerificationFile> file(String domain, String name) {
+    public Optional<DomainVerificationFile> file(String domain, String name) {
         return filings.files(domain).stream()
                 .filter(file -> file.name().equals(name))
                 .findFirst();
     }
 
     /** What a domain shows. */
-    public record DomainEntries(DomainFiling filing, List<VerificationFile> files) {}
+    public record DomainEntries(DomainFiling filing, List<DomainVerificationFile> files) {}
 
     /** As stored now, for editing; empty if the user may not change this domain. */
     @Allowed({Role.OPERATOR, Role.BRAND_ADMIN})
@@ -77,7 +77,7 @@ public class FilingService {
 
     /** Replaces a file of the same name. */
     @Allowed({Role.OPERATOR, Role.BRAND_ADMIN})
-    public List<FieldFault> addFile(String domain, VerificationFile file) {
+    public List<FieldFault> addFile(String domain, DomainVerificationFile file) {
         filings.refresh();
         boolean full = filings.files(domain).size() >= FILES_MAX
                 && file(domain, file.name()).isEmpty();
@@ -115,7 +115,7 @@ public class FilingService {
     }
 
     private boolean isOwn(String domain) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         return domain.equals(PLATFORM)
                 ? who.has(Role.OPERATOR)
                 : servedDomainCache

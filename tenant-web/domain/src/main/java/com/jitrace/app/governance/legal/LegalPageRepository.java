@@ -23,13 +23,13 @@ class LegalPageRepository {
                 .list(
                         session,
                         row -> new LegalText(
-                                LegalKind.valueOf(row.getString("kind")),
+                                LegalPageKind.valueOf(row.getString("kind")),
                                 Language.named(row.getString("language")).orElseThrow(),
                                 row.getString("content"),
                                 row.getLong("changed_at")));
     }
 
-    void storeOrDelete(String content, LegalKind kind, Language language, long now) {
+    void storeOrDelete(String content, LegalPageKind kind, Language language, long now) {
         Sql change = content.isEmpty()
                 ? Sql.of("DELETE FROM legal_page WHERE kind = ? AND language = ?", kind.name(), language.tag())
                 : Sql.of(

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.session.RequestOrigin;
-import com.jitrace.app.organisation.tenancy.ControlSnapshot;
+import com.jitrace.app.organisation.tenancy.ControlDatabaseSnapshot;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
@@ -25,7 +25,7 @@ public class LegalPageService {
     private final Databases databases;
     private final UnitOfWork unitOfWork;
     private final SecurityLog log;
-    private final ControlSnapshot<List<LegalText>> published;
+    private final ControlDatabaseSnapshot<List<LegalText>> published;
     private final LegalPageRepository legalPageRepository;
 
     @Inject
@@ -38,7 +38,7 @@ public class LegalPageService {
         this.databases = databases;
         this.unitOfWork = unitOfWork;
         this.log = log;
-        this.published = new ControlSnapshot<>(databases, clock, List.of(), legalPageRepository::all);
+        this.published = new ControlDatabaseSnapshot<>(databases, clock, List.of(), legalPageRepository::all);
         this.legalPageRepository = legalPageRepository;
     }
 
@@ -49,12 +49,12 @@ public class LegalPageService {
     }
 
     /** Those that exist in any language. */
-    public List<LegalKind> kinds() {
+    public List<LegalPageKind> kinds() {
         return published.get().stream().map(LegalText::kind).distinct().sorted().toList();
     }
 
     /** In this language, or else in the other one. */
-    public Optional<LegalText> find(LegalKind kind, Language language) {
+    public Optional<LegalText> find(LegalPageKind kind, Language language) {
         return published.get().stream()
                 .filter(text -> text.kind() == kind)
                 .max(Comparator.comparing(text -> text.language().equals(language)));
@@ -62,7 +62,7 @@ public class LegalPageService {
 
     /** Stores a page; a blank content removes it. Returns the faults. */
     @Allowed(Role.OPERATOR)
-    public List<FieldFault> publish(LegalKind kind, Language language, String typed) {
+    public List<FieldFault> publish(LegalPageKind kind, Language language, String typed) {
         RequestOrigin.requireRecentFactor();
         String content = typed.replace("\r\n", "\n").strip();
         if (content.length() > CONTENT_CHARACTERS_MAX) {

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * @param content plain text, or only the address of a page elsewhere
  * @param changedAt milliseconds since 1970
  */
-public record LegalText(LegalKind kind, Language language, String content, long changedAt) {
+public record LegalText(LegalPageKind kind, Language language, String content, long changedAt) {
     private static final String HEADING = "# ";
 
     public record Passage(boolean heading, List<String> lines) {}

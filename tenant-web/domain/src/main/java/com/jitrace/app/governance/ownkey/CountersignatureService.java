@@ -50,7 +50,7 @@ public class CountersignatureService {
     private final HeldDecisionService heldDecisionService;
     private final ChainGateway chain;
     private final SecurityLog log;
-    private final OwnKeyQueries ownKeyQueries;
+    private final HeldDecisionNameQueries heldDecisionNameQueries;
     private final OutboxRepository outboxRepository;
     private final CertifiedOwnKey certifiedOwnKey;
 
@@ -60,14 +60,14 @@ public class CountersignatureService {
             HeldDecisionService heldDecisionService,
             ChainGateway chain,
             SecurityLog log,
-            OwnKeyQueries ownKeyQueries,
+            HeldDecisionNameQueries heldDecisionNameQueries,
             OutboxRepository outboxRepository,
             CertifiedOwnKey certifiedOwnKey) {
         this.unitOfWork = unitOfWork;
         this.heldDecisionService = heldDecisionService;
         this.chain = chain;
         this.log = log;
-        this.ownKeyQueries = ownKeyQueries;
+        this.heldDecisionNameQueries = heldDecisionNameQueries;
         this.outboxRepository = outboxRepository;
         this.certifiedOwnKey = certifiedOwnKey;
     }
@@ -86,7 +86,7 @@ public class CountersignatureService {
                         one.createdAt(),
                         notAfter,
                         message(one, notAfter),
-                        ownKeyQueries.names(one)))
+                        heldDecisionNameQueries.names(one)))
                 .toList());
     }
 

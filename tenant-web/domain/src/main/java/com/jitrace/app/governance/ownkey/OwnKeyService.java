@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.sync.outbox.HeldDecisionService;
 import com.jitrace.app.sync.readmodel.CertifiedOwnKey;
 import com.jitrace.app.table.FieldFault;
@@ -39,7 +39,7 @@ public class OwnKeyService {
     private final UnitOfWork unitOfWork;
     private final OrganisationDirectory organisationDirectory;
     private final HeldDecisionService heldDecisionService;
-    private final ChainRules rules;
+    private final ChainRulesVersion rules;
     private final SecurityLog log;
     private final CertifiedOwnKey certifiedOwnKey;
 
@@ -48,7 +48,7 @@ public class OwnKeyService {
             UnitOfWork unitOfWork,
             OrganisationDirectory organisationDirectory,
             HeldDecisionService heldDecisionService,
-            ChainRules rules,
+            ChainRulesVersion rules,
             SecurityLog log,
             CertifiedOwnKey certifiedOwnKey) {
         this.unitOfWork = unitOfWork;

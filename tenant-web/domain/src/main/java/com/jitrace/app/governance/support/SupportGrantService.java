@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.SupportGrant;
 import com.jitrace.app.organisation.account.SupportGrantRepository;
 import com.jitrace.app.organisation.account.TeamService;
@@ -53,7 +53,7 @@ public class SupportGrantService {
 
     /** Replaces an earlier grant. Returns the faults. */
     public List<FieldFault> grant(long hours) {
-        SignedIn admin = teamService.leader();
+        SignedInUser admin = teamService.leader();
         RequestOrigin.requireRecentFactor();
         if (hours < 1 || hours > HOURS_MAX) {
             return List.of(FieldFault.of("hours", "support.hours-bad", HOURS_MAX));

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.SupportGrant;
 import com.jitrace.app.organisation.account.SupportGrantRepository;
 import com.jitrace.app.organisation.account.WorkOrigin;
@@ -56,10 +56,10 @@ public class SupportSessionService {
 
     /** Writes the path into the brand's security log and changes the request's user; empty, and nothing is changed, without a grant. */
     public Optional<SupportGrant> enter(String brand, String path) {
-        SignedIn operator = user.required();
+        SignedInUser operator = user.required();
         Optional<SupportGrant> found = grantOf(brand);
         found.ifPresent(grant -> {
-            SignedIn auditor = new SignedIn(
+            SignedInUser auditor = new SignedInUser(
                     operator.accountId(),
                     grant.brand(),
                     operator.displayName() + " (" + operator.organisationName() + ")",

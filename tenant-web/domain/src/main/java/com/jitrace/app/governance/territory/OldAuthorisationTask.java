@@ -20,7 +20,7 @@ class OldAuthorisationTask implements ScheduledTask {
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final TerritoryRepository rows;
-    private final TerritoryChainRepository chain;
+    private final TerritoryOutboxRepository territoryOutboxRepository;
     private final Clock clock;
 
     @Inject
@@ -28,12 +28,12 @@ class OldAuthorisationTask implements ScheduledTask {
             Databases databases,
             OrganisationDirectory organisationDirectory,
             TerritoryRepository rows,
-            TerritoryChainRepository chain,
+            TerritoryOutboxRepository territoryOutboxRepository,
             Clock clock) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.rows = rows;
-        this.chain = chain;
+        this.territoryOutboxRepository = territoryOutboxRepository;
         this.clock = clock;
     }
 
@@ -55,17 +55,19 @@ class OldAuthorisationTask implements ScheduledTask {
                 .flatMap(row -> unused(row, now).stream())
                 .distinct()
                 .toList();
-        unused.forEach(authorisation -> chain.revoke(brand, authorisation));
+        unused.forEach(authorisation -> territoryOutboxRepository.revoke(brand, authorisation));
         return unused.size();
     }
 
     private List<String> unused(TerritoryDecision row, long now) {
-        List<CertifiedAuthorisation> given = chain.authorisationsOf(row.party());
+        List<CertifiedAuthorisation> given = territoryOutboxRepository.authorisationsOf(row.party());
         PartnerTerritory territory = PartnerTerritory.of(given, rows.of(row.party()));
         return given.stream()
                 .filter(one -> one.lasts(now))
                 .map(CertifiedAuthorisation::id)
-                .filter(id -> row.replaces().contains(id) && !territory.needs(id, now) && !chain.isPassedOn(id, now))
+                .filter(id -> row.replaces().contains(id)
+                        && !territory.needs(id, now)
+                        && !territoryOutboxRepository.isPassedOn(id, now))
                 .toList();
     }
 }

@@ -47,7 +47,7 @@ public class TerritoryService {
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final TerritoryRepository rows;
-    private final TerritoryChainRepository chain;
+    private final TerritoryOutboxRepository territoryOutboxRepository;
     private final PartnerLookup partnerLookup;
     private final EventPublisher eventPublisher;
 
@@ -57,7 +57,7 @@ public class TerritoryService {
             Databases databases,
             OrganisationDirectory organisationDirectory,
             TerritoryRepository rows,
-            TerritoryChainRepository chain,
+            TerritoryOutboxRepository territoryOutboxRepository,
             PartnerLookup partnerLookup,
             EventPublisher eventPublisher) {
         this.eventPublisher = eventPublisher;
@@ -66,7 +66,7 @@ public class TerritoryService {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.rows = rows;
-        this.chain = chain;
+        this.territoryOutboxRepository = territoryOutboxRepository;
     }
 
     /**
@@ -97,7 +97,7 @@ public class TerritoryService {
     /** Those of all partners of the signed-in brand, by party. */
     @Allowed(Role.BRAND_ADMIN)
     public Map<String, PartnerTerritory> all() {
-        return unitOfWork.readOnly(chain::territories);
+        return unitOfWork.readOnly(territoryOutboxRepository::territories);
     }
 
     /** Whether a move is refused, because a distributor has authorised the partner for other regions. */
@@ -138,7 +138,7 @@ public class TerritoryService {
 
     private Outcome move(Party brand, String party, Set<String> areas, Optional<Long> from) {
         List<TerritoryDecision> earlier = rows.of(party);
-        List<CertifiedAuthorisation> given = chain.authorisationsOf(party);
+        List<CertifiedAuthorisation> given = territoryOutboxRepository.authorisationsOf(party);
         List<TerritoryMove> moves = TerritoryMove.of(
                 PartnerTerritory.of(given, earlier), areas, from.orElse(unitOfWork.now()), unitOfWork.now());
         if (moves.isEmpty()) {
@@ -153,7 +153,8 @@ public class TerritoryService {
         for (TerritoryMove move : moves) {
             String id = move.kept().map(CertifiedAuthorisation::id).orElseGet(unitOfWork::newId);
             if (move.kept().isEmpty()) {
-                submissions.add(chain.authorise(brand, unitOfWork.user(), move.newAuthorisation(id)));
+                submissions.add(
+                        territoryOutboxRepository.authorise(brand, unitOfWork.user(), move.newAuthorisation(id)));
             }
             store(brand, List.of(move.row(id, pending))).ifPresent(submissions::add);
         }
@@ -169,7 +170,7 @@ public class TerritoryService {
 
     /** Returns the row of their notes in the outbox. */
     private Optional<Long> store(Party brand, List<TerritoryDecision> added) {
-        Optional<TerritoryChainRepository.Anchor> anchor = chain.anchor(brand, added);
+        Optional<TerritoryOutboxRepository.Anchor> anchor = territoryOutboxRepository.anchor(brand, added);
         long now = unitOfWork.now();
         List<TerritoryRepository.NewRow> stored = new ArrayList<>();
         for (TerritoryDecision row : added) {
@@ -179,7 +180,7 @@ public class TerritoryService {
                     anchor.map(noted -> noted.commitments().get(stored.size())).orElse("")));
         }
         rows.add(stored, unitOfWork.user().accountId(), now);
-        return anchor.map(TerritoryChainRepository.Anchor::submission);
+        return anchor.map(TerritoryOutboxRepository.Anchor::submission);
     }
 
     /** A partner's territories, the latest first. Empty unless it is a partner of the signed-in brand, or the signed-in partner itself. */
@@ -187,7 +188,8 @@ public class TerritoryService {
     public Optional<List<TerritoryPeriod>> periods(String party) {
         return brandOf(party)
                 .map(brand -> databases.readOnly(
-                        brand, () -> PartnerTerritory.of(chain.authorisationsOf(party), rows.of(party))))
+                        brand,
+                        () -> PartnerTerritory.of(territoryOutboxRepository.authorisationsOf(party), rows.of(party))))
                 .map(territory -> territory.periods().stream()
                         .sorted(Comparator.comparingLong(TerritoryPeriod::from).reversed())
                         .toList());

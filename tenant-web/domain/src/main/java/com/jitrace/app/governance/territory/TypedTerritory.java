@@ -2,9 +2,9 @@ package com.jitrace.app.governance.territory;
 
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.geo.AreaListInput;
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.geo.TypedAreas;
-import com.jitrace.app.geo.TypedPlace;
+import com.jitrace.app.geo.UnresolvedPlaceInput;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.Texts;
 import java.util.Collection;
@@ -23,14 +23,14 @@ public record TypedTerritory(Set<String> areas, List<FieldFault> faults) {
 
     /** @param field the name of the text in faults */
     public static TypedTerritory read(String field, String text) {
-        TypedAreas typed = TypedAreas.read(text);
+        AreaListInput typed = AreaListInput.read(text);
         return new TypedTerritory(
                 typed.codes(),
                 typed.unread().stream().map(name -> fault(field, name)).toList());
     }
 
     private static FieldFault fault(String field, String name) {
-        List<String> choices = new TypedPlace(name, "", "")
+        List<String> choices = new UnresolvedPlaceInput(name, "", "")
                 .choices().stream().limit(CHOICES_SHOWN_MAX).toList();
         if (choices.isEmpty()) {
             return FieldFault.of(field, "tiers.place-bad", name);

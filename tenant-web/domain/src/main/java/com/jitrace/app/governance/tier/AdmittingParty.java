@@ -1,7 +1,7 @@
 package com.jitrace.app.governance.tier;
 
 import com.jitrace.app.geo.AreaHierarchy;
-import com.jitrace.app.geo.TypedAreas;
+import com.jitrace.app.geo.AreaListInput;
 import com.jitrace.app.governance.territory.TypedTerritory;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -98,7 +98,7 @@ public record AdmittingParty(Party party, String brand, Optional<CertifiedAuthor
 
     /** The territory that a form without faults asks for. */
     Set<String> areas(PartnerForm form) {
-        Set<String> typed = TypedAreas.read(form.places()).codes();
+        Set<String> typed = AreaListInput.read(form.places()).codes();
         return typed.isEmpty() ? territory : typed;
     }
 

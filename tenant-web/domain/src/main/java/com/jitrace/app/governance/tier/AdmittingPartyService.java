@@ -11,7 +11,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.table.FieldFault;
@@ -30,7 +30,7 @@ public class AdmittingPartyService {
     private final OrganisationDirectory organisationDirectory;
     private final ReadModelQueries readModelQueries;
     private final TeamService teamService;
-    private final ChainRules rules;
+    private final ChainRulesVersion rules;
     private final TerritoryQueries territoryQueries;
     private final SuspensionQueries suspensionQueries;
 
@@ -40,7 +40,7 @@ public class AdmittingPartyService {
             OrganisationDirectory organisationDirectory,
             ReadModelQueries readModelQueries,
             TeamService teamService,
-            ChainRules rules,
+            ChainRulesVersion rules,
             TerritoryQueries territoryQueries,
             SuspensionQueries suspensionQueries) {
         this.unitOfWork = unitOfWork;
@@ -102,7 +102,7 @@ public class AdmittingPartyService {
     /** Why {@link #find} found none. */
     FieldFault whyNone() {
         if (!rules.haveBrandPowers()) {
-            return FieldFault.of("", ChainRules.TOO_OLD);
+            return FieldFault.of("", ChainRulesVersion.TOO_OLD);
         }
         return all().isEmpty() ? FieldFault.of("", "tiers.no-right") : FieldFault.of("under", "tiers.which-right");
     }

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -28,7 +28,7 @@ class AuthorisationRevoker {
     private final OrganisationDirectory organisationDirectory;
     private final ReadModelQueries readModelQueries;
     private final Outbox outbox;
-    private final ChainRules rules;
+    private final ChainRulesVersion rules;
     private final PartnershipService partnershipService;
     private final PartnershipRepository partnershipRepository;
 
@@ -38,7 +38,7 @@ class AuthorisationRevoker {
             OrganisationDirectory organisationDirectory,
             ReadModelQueries readModelQueries,
             Outbox outbox,
-            ChainRules rules,
+            ChainRulesVersion rules,
             PartnershipService partnershipService,
             PartnershipRepository partnershipRepository) {
         this.unitOfWork = unitOfWork;

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalHandler;
 import com.jitrace.app.organisation.approval.ApprovalQuestion;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
@@ -56,7 +56,7 @@ public class CodeSharingService implements ApprovalHandler {
         return unitOfWork.inTransaction(() -> set(unitOfWork.user(), party, false));
     }
 
-    private boolean set(SignedIn who, String party, boolean reads) {
+    private boolean set(SignedInUser who, String party, boolean reads) {
 
         Optional<String> name = partnershipRepository.name(party);
         if (name.isPresent()) {
@@ -80,7 +80,7 @@ public class CodeSharingService implements ApprovalHandler {
     }
 
     @Override
-    public Execution execute(SignedIn decider, ApprovalRequest request) {
+    public Execution execute(SignedInUser decider, ApprovalRequest request) {
         String party = request.content().text("party");
         set(decider, party, true);
         return new Executed("partner:" + party);

@@ -43,7 +43,7 @@ public class PartnerAdmissionService {
     private final UnitOfWork unitOfWork;
     private final AdmittingPartyService admittingPartyService;
     private final PartnerRequestCreator partnerRequestCreator;
-    private final DirectoryWriter writer;
+    private final PartnerDirectoryWriter partnerDirectoryWriter;
     private final ChainAvailability chain;
 
     @Inject
@@ -51,12 +51,12 @@ public class PartnerAdmissionService {
             UnitOfWork unitOfWork,
             AdmittingPartyService admittingPartyService,
             PartnerRequestCreator partnerRequestCreator,
-            DirectoryWriter writer,
+            PartnerDirectoryWriter partnerDirectoryWriter,
             ChainAvailability chain) {
         this.unitOfWork = unitOfWork;
         this.admittingPartyService = admittingPartyService;
         this.partnerRequestCreator = partnerRequestCreator;
-        this.writer = writer;
+        this.partnerDirectoryWriter = partnerDirectoryWriter;
         this.chain = chain;
     }
 
@@ -102,9 +102,10 @@ public class PartnerAdmissionService {
         if (admittingPartyService.isBrandSuspended(patron)) {
             return List.of(FieldFault.of("", Suspension.REFUSAL));
         }
-        List<FieldFault> faults = new ArrayList<>(faultsOfName(patron, form, writer.directoryOf(patron)));
+        List<FieldFault> faults =
+                new ArrayList<>(faultsOfName(patron, form, partnerDirectoryWriter.directoryOf(patron)));
         if (form.isListed()) {
-            writer.againstListing(patron, 1).ifPresent(faults::add);
+            partnerDirectoryWriter.againstListing(patron, 1).ifPresent(faults::add);
         }
         if (!patron.isBrand() && !form.details().equals(PartnerDetails.NONE)) {
             faults.add(FieldFault.of("", "partners.details-by-brand"));
@@ -140,7 +141,7 @@ public class PartnerAdmissionService {
             Optional<OrganisationId> organisation,
             Optional<String> token) {
         NewPartner partner = NewPartner.of(patron, name, form, organisation, unitOfWork::newId, unitOfWork.now());
-        return switch (writer.write(patron, DirectoryChange.adding(partner), ImportRun.DIRECT)) {
+        return switch (partnerDirectoryWriter.write(patron, PartnerDirectoryChange.adding(partner), ImportRun.DIRECT)) {
             case SaveResult.NotStored not -> new NotAdmitted(not.faults());
             case SaveResult.Stored stored -> {
                 organisation.ifPresent(

@@ -1,6 +1,6 @@
 package com.jitrace.app.governance.tier;
 
-import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.PartnerEntry;
@@ -14,12 +14,12 @@ import java.util.Optional;
 
 /** Finds the partner that each row of one file means: by its number, or else by its name. Reports rows that mean the same one. */
 final class PartnerFileMatcher {
-    private final FileCheck check;
+    private final ImportFileCheck check;
     private final PartnerDirectory directory;
     private final Map<String, Integer> firstLines = new HashMap<>();
     private final Map<String, PartnerFileRow> firstOfName = new HashMap<>();
 
-    PartnerFileMatcher(FileCheck check, PartnerDirectory directory) {
+    PartnerFileMatcher(ImportFileCheck check, PartnerDirectory directory) {
         this.check = check;
         this.directory = directory;
     }

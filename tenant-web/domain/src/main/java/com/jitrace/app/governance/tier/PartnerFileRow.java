@@ -1,20 +1,20 @@
 package com.jitrace.app.governance.tier;
 
+import com.jitrace.app.geo.AreaListInput;
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.geo.TypedAreas;
-import com.jitrace.app.organisation.importing.FileCheck;
-import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
+import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnerEntry;
 import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.FieldFile.FieldRow;
-import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.text.BilingualText;
+import com.jitrace.app.text.NumberParser;
 import com.jitrace.app.text.SpellingNormaliser;
-import com.jitrace.app.text.WrittenNumber;
-import com.jitrace.app.text.WrittenYesNo;
+import com.jitrace.app.text.YesNoParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -30,12 +30,12 @@ record PartnerFileRow(int line, PartnerForm form) {
     /** "Number" alone is what files call a count of their rows, so the field has a longer id. */
     private static final String NUMBER = "partner-number";
 
-    private static final FileField STATE =
-            FileField.of("partnership", BilingualText.of("column.state"), List.of(FileField.titled("column.state")));
-    private static final Predicate<String> ENDED = FileField.titled("partnership.ENDED");
+    private static final ImportField STATE = ImportField.of(
+            "partnership", BilingualText.of("column.state"), List.of(ImportField.titled("column.state")));
+    private static final Predicate<String> ENDED = ImportField.titled("partnership.ENDED");
 
-    static final List<FileField> OF_EVERY_PATRON = List.of(
-            FileField.of(
+    static final List<ImportField> OF_EVERY_PATRON = List.of(
+            ImportField.of(
                             "name",
                             ColumnHeader.COMPANY,
                             ColumnHeader.NAME,
@@ -43,45 +43,45 @@ record PartnerFileRow(int line, PartnerForm form) {
                             ColumnHeader.DEALER_NAME,
                             ColumnHeader.CUSTOMER)
                     .required(),
-            FileField.of("login", ColumnHeader.LOGIN),
-            FileField.of("kind", ColumnHeader.TYPE, ColumnHeader.ROLE),
-            FileField.of("places", ColumnHeader.SALES_AREA, ColumnHeader.PLACES),
-            FileField.of("days", ColumnHeader.DAYS),
-            FileField.of("admits", ColumnHeader.ADMITS));
+            ImportField.of("login", ColumnHeader.LOGIN),
+            ImportField.of("kind", ColumnHeader.TYPE, ColumnHeader.ROLE),
+            ImportField.of("places", ColumnHeader.SALES_AREA, ColumnHeader.PLACES),
+            ImportField.of("days", ColumnHeader.DAYS),
+            ImportField.of("admits", ColumnHeader.ADMITS));
 
-    static final List<FileField> OF_BRAND = Stream.concat(
+    static final List<ImportField> OF_BRAND = Stream.concat(
                     OF_EVERY_PATRON.stream(),
                     Stream.of(
-                            FileField.of(NUMBER, ColumnHeader.PARTNER_NUMBER),
-                            FileField.of("contact", ColumnHeader.CONTACT).firstWith(cell -> !cell.isEmpty()),
-                            FileField.of("phone", ColumnHeader.PHONE).firstWith(cell -> !cell.isEmpty()),
-                            FileField.of("address", ColumnHeader.ADDRESS).firstWith(cell -> !cell.isEmpty()),
-                            FileField.of("salesperson", ColumnHeader.SALESPERSON)
+                            ImportField.of(NUMBER, ColumnHeader.PARTNER_NUMBER),
+                            ImportField.of("contact", ColumnHeader.CONTACT).firstWith(cell -> !cell.isEmpty()),
+                            ImportField.of("phone", ColumnHeader.PHONE).firstWith(cell -> !cell.isEmpty()),
+                            ImportField.of("address", ColumnHeader.ADDRESS).firstWith(cell -> !cell.isEmpty()),
+                            ImportField.of("salesperson", ColumnHeader.SALESPERSON)
                                     .firstWith(cell -> !cell.isEmpty())))
             .toList();
 
     /** The console's export, which counts each partner's sites, also has the state of its partnership. */
-    static List<FileField> fields(Table table, boolean ofBrand) {
-        List<FileField> fields = new ArrayList<>(ofBrand ? OF_BRAND : OF_EVERY_PATRON);
+    static List<ImportField> fields(Table table, boolean ofBrand) {
+        List<ImportField> fields = new ArrayList<>(ofBrand ? OF_BRAND : OF_EVERY_PATRON);
         if (Stream.of("partners.partner", "nav.sites")
-                .allMatch(key -> table.header().stream().anyMatch(FileField.titled(key)))) {
+                .allMatch(key -> table.header().stream().anyMatch(ImportField.titled(key)))) {
             fields.replaceAll(field ->
-                    field.id().equals(NUMBER) ? field.orCalled(FileField.titled("table.field." + NUMBER)) : field);
+                    field.id().equals(NUMBER) ? field.orCalled(ImportField.titled("table.field." + NUMBER)) : field);
             fields.add(STATE);
         }
         return fields;
     }
 
-    static boolean skipsAsEnded(FieldRow row, FileCheck check) {
+    static boolean skipsAsEnded(FieldRow row, ImportFileCheck check) {
         boolean ended = ENDED.test(row.text(STATE.id()));
         if (ended) {
-            check.row(row.line(), RowChange.RowEffect.SKIP, () -> RowChange.of(row.text("name")));
+            check.row(row.line(), ImportRowChange.RowEffect.SKIP, () -> ImportRowChange.of(row.text("name")));
         }
         return ended;
     }
 
-    static PartnerFileRow read(FieldRow row, AdmittingParty patron, FileCheck check) {
-        Optional<Boolean> admits = WrittenYesNo.read(row.text("admits"));
+    static PartnerFileRow read(FieldRow row, AdmittingParty patron, ImportFileCheck check) {
+        Optional<Boolean> admits = YesNoParser.read(row.text("admits"));
         if (admits.isEmpty() && !SpellingNormaliser.fold(row.text("admits")).isEmpty()) {
             check.fault(row.fault("admits", "table.yes-or-no", row.text("admits")));
         }
@@ -95,7 +95,7 @@ record PartnerFileRow(int line, PartnerForm form) {
                         row.text("places"),
                         row.text("days").isEmpty()
                                 ? PartnerForm.USUAL_DAYS
-                                : WrittenNumber.count(row.text("days")).orElse(0),
+                                : NumberParser.count(row.text("days")).orElse(0),
                         admits.orElse(false),
                         patron.isBrand()
                                 ? PartnerDetails.typed(
@@ -117,21 +117,21 @@ record PartnerFileRow(int line, PartnerForm form) {
         return new FieldFault(line, field, fault.why(), fault.code(), fault.value(), fault.suggestion());
     }
 
-    RowChange describeAsNew() {
-        return RowChange.of(form.name())
+    ImportRowChange describeAsNew() {
+        return ImportRowChange.of(form.name())
                 .withAll(Map.of(), texts(form.details()))
                 .with("login", form.login())
                 .with(
                         "kind",
                         BilingualText.of("tiers.kind."
                                 + AuthorisationPreset.named(form.kind()).orElseThrow()))
-                .with("places", names(TypedAreas.read(form.places()).codes()))
+                .with("places", names(AreaListInput.read(form.places()).codes()))
                 .with("days", String.valueOf(form.days()))
                 .with("admits", BilingualText.of(form.admitsOthers() ? "table.yes" : "table.no"));
     }
 
-    static RowChange describe(PartnerEntry before, PartnerEntry after) {
-        return RowChange.of(after.name())
+    static ImportRowChange describe(PartnerEntry before, PartnerEntry after) {
+        return ImportRowChange.of(after.name())
                 .with("name", before.name(), after.name())
                 .withAll(texts(before.details()), texts(after.details()));
     }

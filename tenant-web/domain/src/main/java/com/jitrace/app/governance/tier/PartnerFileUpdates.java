@@ -4,12 +4,12 @@ import com.jitrace.app.governance.territory.PartnerTerritory;
 import com.jitrace.app.governance.territory.TerritoryGrant;
 import com.jitrace.app.governance.territory.TerritoryService;
 import com.jitrace.app.governance.territory.TypedTerritory;
-import com.jitrace.app.organisation.importing.FileCheck;
-import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
+import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.PartnerEntry;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ final class PartnerFileUpdates {
     /** @param places as the file has them */
     record Move(PartnerEntry partner, String places) {}
 
-    private final FileCheck check;
+    private final ImportFileCheck check;
     private final PartnerDirectory directory;
     private final Function<String, PartnerTerritory> territories;
     private final Supplier<String> newId;
@@ -37,7 +37,7 @@ final class PartnerFileUpdates {
 
     /** @param territories by party; none for a partnership that has ended */
     PartnerFileUpdates(
-            FileCheck check,
+            ImportFileCheck check,
             PartnerDirectory directory,
             Function<String, PartnerTerritory> territories,
             Supplier<String> newId,
@@ -59,9 +59,9 @@ final class PartnerFileUpdates {
                 before.parent(),
                 form.details().or(before.details()));
         PartnerEntryValidator.of(after, directory).forEach(fault -> check.fault(row.locate(fault)));
-        RowChange change = PartnerFileRow.describe(before, after);
+        ImportRowChange change = PartnerFileRow.describe(before, after);
         if (row.number().isEmpty()) {
-            check.noteOnce(Sentence.of("tiers.file-skips"));
+            check.noteOnce(LocalisableMessage.of("tiers.file-skips"));
         } else {
             change = withRights(row, after, change);
         }
@@ -71,7 +71,7 @@ final class PartnerFileUpdates {
         check.row(row.line(), false, change);
     }
 
-    private RowChange withRights(PartnerFileRow row, PartnerEntry partner, RowChange ofDetails) {
+    private ImportRowChange withRights(PartnerFileRow row, PartnerEntry partner, ImportRowChange ofDetails) {
         PartnerForm form = row.form();
         TypedTerritory typed = TypedTerritory.read("places", form.places());
         typed.faults().forEach(fault -> check.fault(row.locate(fault)));
@@ -84,9 +84,9 @@ final class PartnerFileUpdates {
         List<TerritoryGrant> renewed =
                 TerritoryGrant.renewals(territory, typed.areas(), Duration.ofDays(form.days()), now, newId);
         renewals.addAll(renewed);
-        RowChange change = renewed.isEmpty() ? ofDetails : ofDetails.with("days", String.valueOf(form.days()));
+        ImportRowChange change = renewed.isEmpty() ? ofDetails : ofDetails.with("days", String.valueOf(form.days()));
         if (present.isEmpty() && renewed.isEmpty()) {
-            check.note(Sentence.of("tiers.file-not-authorised", partner.name()));
+            check.note(LocalisableMessage.of("tiers.file-not-authorised", partner.name()));
         } else if (!typed.isBlank()
                 && !typed.areas().equals(present)
                 && !typed.areas().equals(territory.present("", now))) {

@@ -1,7 +1,7 @@
 package com.jitrace.app.governance.tier;
 
+import com.jitrace.app.geo.AreaListInput;
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.geo.TypedAreas;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.Language;
@@ -60,7 +60,7 @@ public record PartnerForm(
         if (!name.isEmpty() || !isListed()) {
             return name;
         }
-        String market = TypedAreas.read(places).codes().stream()
+        String market = AreaListInput.read(places).codes().stream()
                 .sorted()
                 .map(area -> Regions.shortName(area, Language.ENGLISH))
                 .collect(Collectors.joining(", "));

@@ -3,12 +3,12 @@ package com.jitrace.app.governance.tier;
 import com.jitrace.app.governance.territory.PartnerTerritory;
 import com.jitrace.app.governance.territory.TerritoryService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportRowChange;
+import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
 import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.importing.Importer;
-import com.jitrace.app.organisation.importing.RowChange;
-import com.jitrace.app.organisation.importing.RowChange.RowEffect;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.PartnerEntry;
@@ -18,14 +18,14 @@ import com.jitrace.app.organisation.suspension.Suspension;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.FieldFile;
-import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.ImportTableLimits;
+import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTableException;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.table.VoidedRowMark;
+import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -56,7 +56,7 @@ public class PartnerImporter implements Importer {
     private final UnitOfWork unitOfWork;
     private final AdmittingPartyService admittingPartyService;
     private final PartnerAdmissionService partnerAdmissionService;
-    private final DirectoryWriter writer;
+    private final PartnerDirectoryWriter partnerDirectoryWriter;
     private final TerritoryService territories;
     private final PartnershipService partnershipService;
 
@@ -65,13 +65,13 @@ public class PartnerImporter implements Importer {
             UnitOfWork unitOfWork,
             AdmittingPartyService admittingPartyService,
             PartnerAdmissionService partnerAdmissionService,
-            DirectoryWriter writer,
+            PartnerDirectoryWriter partnerDirectoryWriter,
             TerritoryService territories,
             PartnershipService partnershipService) {
         this.unitOfWork = unitOfWork;
         this.admittingPartyService = admittingPartyService;
         this.partnerAdmissionService = partnerAdmissionService;
-        this.writer = writer;
+        this.partnerDirectoryWriter = partnerDirectoryWriter;
         this.territories = territories;
         this.partnershipService = partnershipService;
     }
@@ -88,11 +88,11 @@ public class PartnerImporter implements Importer {
 
     @Override
     public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
-        return TableKind.of(ROWS_MAX, PartnerFileRow.OF_BRAND).read(bytes);
+        return ImportTableLimits.of(ROWS_MAX, PartnerFileRow.OF_BRAND).read(bytes);
     }
 
     @Override
-    public List<FileField> fields(Table table, ImportOptions options) {
+    public List<ImportField> fields(Table table, ImportOptions options) {
         return PartnerFileRow.fields(
                 table,
                 admittingPartyService
@@ -107,12 +107,12 @@ public class PartnerImporter implements Importer {
     }
 
     @Override
-    public Set<RowMark> marks(FieldFile file, ImportOptions options) {
-        return RowMark.OF_DESCRIPTIONS;
+    public Set<VoidedRowMark> marks(MappedTable file, ImportOptions options) {
+        return VoidedRowMark.OF_DESCRIPTIONS;
     }
 
     @Override
-    public Writer check(FileCheck check) throws UnreadableTableException {
+    public Writer check(ImportFileCheck check) throws UnreadableTableException {
         AdmittingParty patron = admittingPartyService
                 .find(check.options().text(UNDER))
                 .orElseThrow(() -> new UnreadableTableException(admittingPartyService.whyNone()));
@@ -120,7 +120,7 @@ public class PartnerImporter implements Importer {
             throw new UnreadableTableException(Suspension.REFUSAL);
         }
         check.askAbout(ColumnHeader.EXPIRES);
-        PartnerDirectory directory = writer.directoryOf(patron);
+        PartnerDirectory directory = partnerDirectoryWriter.directoryOf(patron);
         List<PartnerFileRow> rows = check.wholeRows().stream()
                 .filter(row -> !PartnerFileRow.skipsAsEnded(row, check))
                 .map(row -> PartnerFileRow.read(row, patron, check))
@@ -137,17 +137,17 @@ public class PartnerImporter implements Importer {
                 checkNew(patron, row, directory, check);
                 added.add(row.form());
             } else if (row.form().details().equals(PartnerDetails.NONE)) {
-                check.noteOnce(Sentence.of("tiers.file-skips"));
+                check.noteOnce(LocalisableMessage.of("tiers.file-skips"));
                 check.row(
                         row.line(),
                         RowEffect.SKIP,
-                        () -> RowChange.of(row.form().name()));
+                        () -> ImportRowChange.of(row.form().name()));
             } else {
                 updates.add(row, known.get());
             }
         }
         int listed = (int) added.stream().filter(PartnerForm::isListed).count();
-        writer.againstListing(patron, listed).ifPresent(check::fault);
+        partnerDirectoryWriter.againstListing(patron, listed).ifPresent(check::fault);
         if (added.size() - listed > NEW_LOGINS_MAX) {
             check.fault(FieldFault.of("", "tiers.file-too-many-logins", NEW_LOGINS_MAX));
         }
@@ -164,7 +164,8 @@ public class PartnerImporter implements Importer {
                 : all.getOrDefault(party, PartnerTerritory.NONE);
     }
 
-    private void checkNew(AdmittingParty patron, PartnerFileRow row, PartnerDirectory directory, FileCheck check) {
+    private void checkNew(
+            AdmittingParty patron, PartnerFileRow row, PartnerDirectory directory, ImportFileCheck check) {
         PartnerForm form = row.form();
         // a row that has lost its name must not become a market
         List<FieldFault> ofName = form.name().isEmpty() && form.isListed()
@@ -184,7 +185,8 @@ public class PartnerImporter implements Importer {
                 .map(form -> NewPartner.of(patron, form.name(), form, Optional.empty(), unitOfWork::newId, now))
                 .toList();
         if ((!listed.isEmpty() || !updates.changed().isEmpty())
-                && writer.write(patron, new DirectoryChange(listed, updates.changed(), updates.renewals()), run)
+                && partnerDirectoryWriter.write(
+                                patron, new PartnerDirectoryChange(listed, updates.changed(), updates.renewals()), run)
                         instanceof SaveResult.NotStored) {
             return SaveResult.NotStored.of("", "tiers.file-overtaken");
         }
@@ -225,7 +227,7 @@ public class PartnerImporter implements Importer {
                         String.valueOf(form.whole("days")),
                         String.valueOf(form.whole("admits"))));
         return new Table(
-                PartnerFileRow.OF_EVERY_PATRON.stream().map(FileField::id).toList(),
+                PartnerFileRow.OF_EVERY_PATRON.stream().map(ImportField::id).toList(),
                 rows,
                 IntStream.range(2, rows.size() + 2).boxed().toList(),
                 List.of());

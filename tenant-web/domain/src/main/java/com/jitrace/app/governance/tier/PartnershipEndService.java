@@ -1,13 +1,13 @@
 package com.jitrace.app.governance.tier;
 
 import com.jitrace.app.goods.movement.GoodsReclaimService;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.partner.PartnerLookup;
@@ -60,7 +60,7 @@ public class PartnershipEndService {
      * @param stockTo for a brand: its own party, or that of the partner who gets the stock; "" leaves it where it is
      */
     public RecordingResult end(String party, String stockTo) {
-        SignedIn admin = teamService.leader();
+        SignedInUser admin = teamService.leader();
         List<PartnerTreeService.TierRow> rows = concerned(party);
         Set<String> parties =
                 rows.stream().map(PartnerTreeService.TierRow::party).collect(Collectors.toSet());
@@ -69,7 +69,7 @@ public class PartnershipEndService {
                         || (rows.getFirst().ofOwnBrand()
                                 && canReceive(stockTo, authorisationRevoker.ownParty(party), parties)))) {
             return new RecordingResult.NotRecorded(
-                    List.of(new Refusal("", rows.isEmpty() ? "tiers.unknown" : "tiers.receiver-bad")));
+                    List.of(new MovementRefusal("", rows.isEmpty() ? "tiers.unknown" : "tiers.receiver-bad")));
         }
         // the stock first: when it cannot go there, nothing has changed yet
         RecordingResult stock = stockTo.isEmpty()
@@ -84,7 +84,7 @@ public class PartnershipEndService {
                 .toList();
         if (submissions.isEmpty()
                 && concerned(party).getFirst().state() == rows.getFirst().state()) {
-            return new RecordingResult.NotRecorded(List.of(new Refusal("", "tiers.nothing-to-end")));
+            return new RecordingResult.NotRecorded(List.of(new MovementRefusal("", "tiers.nothing-to-end")));
         }
         log.record(admin, SecurityEvent.Kind.PARTNERSHIP_ENDED, rows.getFirst().name());
         return new RecordingResult.Waiting(submissions, moved.items());

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.partner.PartnershipState;
@@ -74,7 +74,7 @@ public class PartnershipOfferService {
     }
 
     private boolean change(String party, SecurityEvent.Kind kind, Consumer<Party> change) {
-        SignedIn admin = teamService.leader();
+        SignedInUser admin = teamService.leader();
         Optional<Party> own = parties()
                 .filter(one -> one.id().equals(party) && partnershipService.lasts(one))
                 .findFirst();

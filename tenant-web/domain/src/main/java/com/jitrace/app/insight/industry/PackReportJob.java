@@ -1,9 +1,9 @@
 package com.jitrace.app.insight.industry;
 
 import com.jitrace.app.extension.PackCaller;
-import com.jitrace.app.goods.context.ContextQuery;
 import com.jitrace.app.goods.context.ItemContextFactory;
-import com.jitrace.app.goods.context.ItemGroup;
+import com.jitrace.app.goods.context.ItemContextPurpose;
+import com.jitrace.app.goods.context.SimilarItemGroup;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
 import com.jitrace.app.organisation.job.JobRun;
@@ -107,7 +107,7 @@ class PackReportJob implements JobHandler {
         private final JobRun run;
         private final PackReport report;
         private final Language language;
-        private final ContextQuery query;
+        private final ItemContextPurpose query;
         private long rows;
         private long characters;
 
@@ -115,8 +115,8 @@ class PackReportJob implements JobHandler {
             this.run = run;
             this.report = report;
             this.language = Language.named(run.parameters().text("language")).orElseThrow();
-            this.query = new ContextQuery(
-                    ContextQuery.Purpose.REPORT,
+            this.query = new ItemContextPurpose(
+                    ItemContextPurpose.Purpose.REPORT,
                     organisationDirectory.brandParty(run.organisation()),
                     run.who().organisationName(),
                     clock.instant(),
@@ -151,7 +151,7 @@ class PackReportJob implements JobHandler {
 
         /** False when the pack fails, or was switched off meanwhile. */
         private boolean write(Writer out, ItemEvent step) throws IOException {
-            for (ItemGroup group :
+            for (SimilarItemGroup group :
                     databases.readOnly(run.organisation(), () -> itemContextFactory.after(query, step))) {
                 Optional<List<List<String>>> answer = group.packs().stream()
                         .filter(item -> item.pack().id().equals(report.pack().id()))

@@ -2,11 +2,11 @@ package com.jitrace.app.insight.industry;
 
 import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.editing.RuleSetPublicationService;
-import com.jitrace.app.extension.ruleset.DryRunResult;
+import com.jitrace.app.extension.ruleset.RuleDryRunResult;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
-import com.jitrace.app.goods.context.ContextQuery;
 import com.jitrace.app.goods.context.ItemContextFactory;
-import com.jitrace.app.goods.context.ItemGroup;
+import com.jitrace.app.goods.context.ItemContextPurpose;
+import com.jitrace.app.goods.context.SimilarItemGroup;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
 import com.jitrace.app.organisation.job.JobRun;
@@ -16,8 +16,8 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemRun;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.spi.ProcessStep;
 import com.jitrace.spi.Values;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -44,7 +44,7 @@ class RuleDryRunJob implements JobHandler {
     private final Clock clock;
     private final OrganisationDirectory organisationDirectory;
     private final RuleSetRepository ruleSets;
-    private final StepReplay replay;
+    private final StepRuleReplay stepRuleReplay;
     private final ItemContextFactory itemContextFactory;
     private final ReadModelQueries readModelQueries;
     private final ItemEventRepository itemEventRepository;
@@ -55,7 +55,7 @@ class RuleDryRunJob implements JobHandler {
             Clock clock,
             OrganisationDirectory organisationDirectory,
             RuleSetRepository ruleSets,
-            StepReplay replay,
+            StepRuleReplay stepRuleReplay,
             ItemContextFactory itemContextFactory,
             ReadModelQueries readModelQueries,
             ItemEventRepository itemEventRepository) {
@@ -63,7 +63,7 @@ class RuleDryRunJob implements JobHandler {
         this.clock = clock;
         this.organisationDirectory = organisationDirectory;
         this.ruleSets = ruleSets;
-        this.replay = replay;
+        this.stepRuleReplay = stepRuleReplay;
         this.itemContextFactory = itemContextFactory;
         this.readModelQueries = readModelQueries;
         this.itemEventRepository = itemEventRepository;
@@ -89,7 +89,7 @@ class RuleDryRunJob implements JobHandler {
                 .filter(step -> step.blockTime() >= since)
                 .toList();
         List<ItemRun> stock = databases.readOnly(brand, () -> readModelQueries.unsold(STOCK_RUNS_MAX));
-        DryRunTally tally = new DryRunTally();
+        RuleDryRunTally tally = new RuleDryRunTally();
         int done = 0;
         while (done < steps.size()) {
             run.progress(done, steps.size() + stock.size());
@@ -119,7 +119,7 @@ class RuleDryRunJob implements JobHandler {
             countStock(brand, party, draft, batch.getKey(), batch.getValue(), tally);
             done += batch.getValue().size();
         }
-        DryRunResult result = tally.result(
+        RuleDryRunResult result = tally.result(
                 draft,
                 steps.stream().map(ItemEvent::entry).distinct().count(),
                 steps.size() < STEPS_MAX && stock.size() < STOCK_RUNS_MAX);
@@ -137,10 +137,11 @@ class RuleDryRunJob implements JobHandler {
             String party,
             List<ItemEvent> steps,
             OwnRules rules,
-            BiConsumer<String, StepReplay.Replayed> fired) {
-        List<ItemEvent> judged =
-                steps.stream().filter(step -> StepReplay.judges(rules, step)).toList();
-        for (StepReplay.Replayed one : replay.of(brand, party, judged, step -> rules)) {
+            BiConsumer<String, StepRuleReplay.Replayed> fired) {
+        List<ItemEvent> judged = steps.stream()
+                .filter(step -> StepRuleReplay.judges(rules, step))
+                .toList();
+        for (StepRuleReplay.Replayed one : stepRuleReplay.of(brand, party, judged, step -> rules)) {
             if (one.before().pack().isOwn()) {
                 rules.pack()
                         .checkStep(
@@ -152,22 +153,23 @@ class RuleDryRunJob implements JobHandler {
 
     /** As if the brand packed the items, sent them to a new partner, sold them or built them in. */
     private void countStock(
-            OrganisationId brand, String party, OwnRules draft, String ref, List<ItemRun> runs, DryRunTally tally) {
+            OrganisationId brand, String party, OwnRules draft, String ref, List<ItemRun> runs, RuleDryRunTally tally) {
         Set<String> counted = draft.file().rules().stream()
-                .filter(DryRunResult::countsStock)
+                .filter(RuleDryRunResult::countsStock)
                 .map(draft.pack()::code)
                 .collect(Collectors.toSet());
         if (counted.isEmpty()) {
             return;
         }
-        ContextQuery query = ContextQuery.of(ContextQuery.Purpose.RULES, party, clock.instant())
+        ItemContextPurpose query = ItemContextPurpose.of(ItemContextPurpose.Purpose.RULES, party, clock.instant())
                 .withOwn(Optional.of(draft));
-        List<Run.Span> spans = runs.stream().map(one -> one.run().span()).toList();
+        List<ItemStateRun.Span> spans =
+                runs.stream().map(one -> one.run().span()).toList();
         ProcessStep.Party by = new ProcessStep.Party(party, "", true);
-        for (ItemGroup group : databases.readOnly(brand, () -> itemContextFactory.of(query, ref, spans))) {
+        for (SimilarItemGroup group : databases.readOnly(brand, () -> itemContextFactory.of(query, ref, spans))) {
             group.packs().stream()
                     .filter(item -> item.pack().isOwn())
-                    .flatMap(item -> DryRunResult.STEPS_OF_STOCK.stream()
+                    .flatMap(item -> RuleDryRunResult.STEPS_OF_STOCK.stream()
                             .map(name -> new ProcessStep(name, query.now(), "", "", by, Optional.empty(), Values.NONE))
                             .flatMap(step ->
                                     draft.pack().checkStep(step, item.context(), item.circumstances()).stream()))

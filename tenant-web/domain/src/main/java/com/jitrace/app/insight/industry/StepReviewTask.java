@@ -5,7 +5,7 @@ import com.jitrace.app.extension.PackCaller;
 import com.jitrace.app.extension.PackCursorRepository;
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.extension.editing.RuleSetNoteTask;
-import com.jitrace.app.goods.context.ItemGroup;
+import com.jitrace.app.goods.context.SimilarItemGroup;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -30,11 +30,11 @@ public class StepReviewTask implements ScheduledTask {
     /** Then other organisations' chores get their turn. */
     private static final Duration TURN_MAX = Duration.ofSeconds(5);
 
-    private record Found(ItemEvent step, ItemGroup goods, PackFinding finding) {}
+    private record Found(ItemEvent step, SimilarItemGroup goods, PackFinding finding) {}
 
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
-    private final StepReplay replay;
+    private final StepRuleReplay stepRuleReplay;
     private final PackCaller packCaller;
     private final EventPublisher eventPublisher;
     private final RuleSetNoteTask ruleSetNotes;
@@ -46,7 +46,7 @@ public class StepReviewTask implements ScheduledTask {
     StepReviewTask(
             Databases databases,
             OrganisationDirectory organisationDirectory,
-            StepReplay replay,
+            StepRuleReplay stepRuleReplay,
             PackCaller packCaller,
             EventPublisher eventPublisher,
             RuleSetNoteTask ruleSetNotes,
@@ -56,7 +56,7 @@ public class StepReviewTask implements ScheduledTask {
         this.ruleSetNotes = ruleSetNotes;
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
-        this.replay = replay;
+        this.stepRuleReplay = stepRuleReplay;
         this.packCaller = packCaller;
         this.eventPublisher = eventPublisher;
         this.packCursorRepository = packCursorRepository;
@@ -97,7 +97,7 @@ public class StepReviewTask implements ScheduledTask {
         ruleSetNotes.run(brand);
         String brandParty = organisationDirectory.brandParty(brand);
         List<Found> found = new ArrayList<>();
-        for (StepReplay.Replayed one : replay.of(brand, brandParty, steps)) {
+        for (StepRuleReplay.Replayed one : stepRuleReplay.of(brand, brandParty, steps)) {
             review(one).forEach(finding -> found.add(new Found(one.event(), one.goods(), finding)));
         }
         return databases.inTransaction(brand, () -> {
@@ -109,7 +109,7 @@ public class StepReviewTask implements ScheduledTask {
     }
 
     /** A pack that reacts has said what the brand should hear. */
-    private List<PackFinding> review(StepReplay.Replayed one) {
+    private List<PackFinding> review(StepRuleReplay.Replayed one) {
         boolean failedAtPartner = one.after().pack().isOwn()
                 && !one.step().by().isBrand()
                 && "no".equals(one.step().values().byId().get(Facts.PASSED));

@@ -1,11 +1,11 @@
 package com.jitrace.app.insight.monthly;
 
+import com.jitrace.app.channel.flow.ChannelCheckSumQueries;
 import com.jitrace.app.channel.flow.ChannelFilter;
-import com.jitrace.app.channel.flow.ChannelQueries;
-import com.jitrace.app.channel.flow.PartnerRank;
-import com.jitrace.app.channel.flow.PlaceSum;
-import com.jitrace.app.consumer.scananalysis.MonthChecks;
-import com.jitrace.app.consumer.scananalysis.ScanAnalysisQueries;
+import com.jitrace.app.channel.flow.PartnerDiversionRank;
+import com.jitrace.app.channel.flow.PlaceCheckSum;
+import com.jitrace.app.consumer.scananalysis.MonthlyCheckCount;
+import com.jitrace.app.consumer.scananalysis.MonthlyCheckQueries;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 
 /** Reads a month's figures by region, city and suspected partner, in the caller's transaction on the brand's database. */
 record MonthChannelQueries(
-        ChannelQueries.Factory channelQueriesFactory,
-        ScanAnalysisQueries scanAnalysisQueries,
+        ChannelCheckSumQueries.Factory channelQueriesFactory,
+        MonthlyCheckQueries scanAnalysisQueries,
         MonthUnsealingQueries monthUnsealingQueries,
         YearMonth month,
         ZoneId zone) {
@@ -34,7 +34,7 @@ record MonthChannelQueries(
             Map<String, PlaceScans> regions, Map<String, PlaceScans> cities, Map<String, Diversion> diversions) {}
 
     ChannelSums sums(Language language) {
-        ChannelQueries channels = channelQueriesFactory.create(
+        ChannelCheckSumQueries channels = channelQueriesFactory.create(
                 new ChannelFilter(month.lengthOfMonth(), "", "", ""),
                 month.atEndOfMonth().toEpochDay());
         Map<String, PlaceScans> regions = sums(scanAnalysisQueries.byRegion(month), channels.places());
@@ -54,10 +54,10 @@ record MonthChannelQueries(
                 regions,
                 cities,
                 channels.partners().stream()
-                        .collect(Collectors.toMap(PartnerRank::party, rank -> diversion(rank, language))));
+                        .collect(Collectors.toMap(PartnerDiversionRank::party, rank -> diversion(rank, language))));
     }
 
-    private static Map<String, PlaceScans> sums(List<MonthChecks> checks, List<PlaceSum> outside) {
+    private static Map<String, PlaceScans> sums(List<MonthlyCheckCount> checks, List<PlaceCheckSum> outside) {
         Map<String, PlaceScans> sums = new HashMap<>();
         checks.forEach(one -> sums.put(one.name(), new PlaceScans(one.checks(), one.items(), 0)));
         outside.forEach(one ->
@@ -65,7 +65,7 @@ record MonthChannelQueries(
         return sums;
     }
 
-    private static Diversion diversion(PartnerRank rank, Language language) {
+    private static Diversion diversion(PartnerDiversionRank rank, Language language) {
         return new Diversion(
                 rank.outside().items(),
                 rank.percent(),
@@ -77,23 +77,23 @@ record MonthChannelQueries(
     /** Holds what each {@link MonthChannelQueries} needs, so that its callers do not. */
     @Dependent
     static class Factory {
-        private final ChannelQueries.Factory channelQueriesFactory;
-        private final ScanAnalysisQueries scanAnalysisQueries;
+        private final ChannelCheckSumQueries.Factory channelQueriesFactory;
+        private final MonthlyCheckQueries monthlyCheckQueries;
         private final MonthUnsealingQueries monthUnsealingQueries;
 
         @Inject
         Factory(
-                ChannelQueries.Factory channelQueriesFactory,
-                ScanAnalysisQueries scanAnalysisQueries,
+                ChannelCheckSumQueries.Factory channelQueriesFactory,
+                MonthlyCheckQueries monthlyCheckQueries,
                 MonthUnsealingQueries monthUnsealingQueries) {
             this.channelQueriesFactory = channelQueriesFactory;
-            this.scanAnalysisQueries = scanAnalysisQueries;
+            this.monthlyCheckQueries = monthlyCheckQueries;
             this.monthUnsealingQueries = monthUnsealingQueries;
         }
 
         MonthChannelQueries create(YearMonth month, ZoneId zone) {
             return new MonthChannelQueries(
-                    channelQueriesFactory, scanAnalysisQueries, monthUnsealingQueries, month, zone);
+                    channelQueriesFactory, monthlyCheckQueries, monthUnsealingQueries, month, zone);
         }
     }
 }

@@ -42,7 +42,8 @@ class MonthUnsealingQueries {
 
     private Stream<UnsealingRepository.OpenedItem> opened(YearMonth month, ZoneId zone) {
         return unsealingRepository
-                .openedBetween(MonthQueries.start(month, zone), MonthQueries.start(month.plusMonths(1), zone))
+                .openedBetween(
+                        MonthlyReportQueries.start(month, zone), MonthlyReportQueries.start(month.plusMonths(1), zone))
                 .stream();
     }
 }

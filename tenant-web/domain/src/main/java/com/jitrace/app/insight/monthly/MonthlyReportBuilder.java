@@ -47,7 +47,7 @@ class MonthlyReportBuilder {
     private final ProjectionProgress progress;
     private final Clock clock;
     private final MonthChannelQueries.Factory monthChannelQueriesFactory;
-    private final MonthQueries.Factory monthQueriesFactory;
+    private final MonthlyReportQueries.Factory monthQueriesFactory;
     private final SiteQueries siteQueries;
     private final ProductRepository productRepository;
 
@@ -60,7 +60,7 @@ class MonthlyReportBuilder {
             ProjectionProgress progress,
             Clock clock,
             MonthChannelQueries.Factory monthChannelQueriesFactory,
-            MonthQueries.Factory monthQueriesFactory,
+            MonthlyReportQueries.Factory monthQueriesFactory,
             SiteQueries siteQueries,
             ProductRepository productRepository) {
         this.databases = databases;
@@ -92,9 +92,9 @@ class MonthlyReportBuilder {
         boolean complete = month.isBefore(thisMonth(brand));
         return databases.inTransaction(brand, () -> {
             ZoneId zone = siteQueries.zone();
-            MonthQueries queries = monthQueriesFactory.create(month, zone);
-            MonthQueries.MonthSums now = queries.sums(0);
-            MonthQueries.MonthSums before = queries.sums(1);
+            MonthlyReportQueries queries = monthQueriesFactory.create(month, zone);
+            MonthlyReportQueries.MonthSums now = queries.sums(0);
+            MonthlyReportQueries.MonthSums before = queries.sums(1);
             Map<String, String> countries = Stream.of(now, before)
                     .flatMap(sums -> sums.markets().keySet().stream())
                     .distinct()

@@ -1,7 +1,7 @@
 package com.jitrace.app.insight.monthly;
 
+import com.jitrace.app.organisation.account.AccountMailSettings;
 import com.jitrace.app.organisation.account.AccountService;
-import com.jitrace.app.organisation.account.Mailbox;
 import com.jitrace.app.organisation.account.MailboxRepository;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.SecretTokens;
@@ -80,7 +80,7 @@ class MonthlyReportMailTask implements ScheduledTask {
                     .map(mailed -> mailed.plusMonths(1))
                     .orElseGet(() -> YearMonth.from(
                             Instant.ofEpochMilli(brand.get().createdAt()).atZone(zone)));
-            return MonthQueries.start(next.plusMonths(1), zone) + AFTER_MIDNIGHT.toMillis();
+            return MonthlyReportQueries.start(next.plusMonths(1), zone) + AFTER_MIDNIGHT.toMillis();
         };
     }
 
@@ -92,9 +92,9 @@ class MonthlyReportMailTask implements ScheduledTask {
         YearMonth month = monthlyReportBuilder.thisMonth(brand).minusMonths(1);
         Map<Language, Map<String, MailRecipient>> readers = new HashMap<>();
         for (String account : accountService.having(brand, Set.of(Role.BRAND_ADMIN, Role.BRAND_USER))) {
-            Mailbox box = databases.inControlTransaction(() -> mailboxRepository.findOrNew(account));
+            AccountMailSettings box = databases.inControlTransaction(() -> mailboxRepository.findOrNew(account));
             box.recipient()
-                    .filter(to -> box.pace(Mailbox.Topic.MONTHLY) != Mailbox.Pace.NEVER)
+                    .filter(to -> box.pace(AccountMailSettings.Topic.MONTHLY) != AccountMailSettings.Pace.NEVER)
                     .ifPresent(to -> readers.computeIfAbsent(to.language(), first -> new HashMap<>())
                             .put(account, to));
         }
@@ -120,7 +120,7 @@ class MonthlyReportMailTask implements ScheduledTask {
         byAccount.forEach((account, to) -> databases.inControlTransaction(() -> {
             MailContent letter = new MailContent(
                     to,
-                    Mailbox.Topic.MONTHLY.name(),
+                    AccountMailSettings.Topic.MONTHLY.name(),
                     "/console/monthly.xhtml?of=" + month,
                     paragraphs,
                     Optional.of(pdf));

@@ -74,7 +74,7 @@ public class MonthlyReportService {
         OrganisationId brand = unitOfWork.user().organisation();
         List<YearMonth> months = choices();
         ZoneId zone = unitOfWork.inTransaction(siteQueries::zone);
-        long start = MonthQueries.start(months.getFirst(), zone);
+        long start = MonthlyReportQueries.start(months.getFirst(), zone);
         YearMonth usual =
                 months.get(organisationDirectory.find(brand).orElseThrow().createdAt() < start ? 1 : 0);
         YearMonth month = months.stream()

@@ -2,7 +2,7 @@ package com.jitrace.app.insight.search;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.despatch.DespatchNumberQueries;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.unit.Sscc;
@@ -117,7 +117,9 @@ public class SearchQueries {
                         codes.label(item.code()),
                         text,
                         product(item.ref()),
-                        LabelText.printed(text).filter(PrintedSerial::hasGtin).isPresent()))
+                        ScannedLabelText.printed(text)
+                                .filter(PrintedSerial::hasGtin)
+                                .isPresent()))
                 .stream()
                 .toList();
     }

@@ -1,9 +1,9 @@
 package com.jitrace.app.insight.search;
 
-import com.jitrace.app.goods.code.LabelText;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.code.ScannedLabelText;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.ItemNumberRange;
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,14 +19,14 @@ record SearchText(String text) {
 
     /** The part that is meant as an item's code. */
     String code() {
-        return LabelText.of(text).serial();
+        return ScannedLabelText.of(text).serial();
     }
 
     /** An item by batch and number: "7F3KQ 12" counts from 1 as pages do, "7F3KQ/11" from 0 as the chain does. */
-    Optional<Selection.Range> numbered() {
-        return ItemNumbers.read(text)
-                .filter(ItemNumbers::isOne)
-                .map(item -> new Selection.Range(item.ref(), item.first(), item.last()));
+    Optional<GoodsSelection.Range> numbered() {
+        return ItemNumberRange.read(text)
+                .filter(ItemNumberRange::isOne)
+                .map(item -> new GoodsSelection.Range(item.ref(), item.first(), item.last()));
     }
 
     /** The batch, if the text is the beginning of a code. */

@@ -1,7 +1,7 @@
 package com.jitrace.app.insight.stock;
 
-import com.jitrace.app.goods.arrival.ArrivalQueries;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.arrival.DeliveryStateQueries;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -13,9 +13,9 @@ import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.GoodsGroup;
+import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.sync.readmodel.GoodsSumQueries;
-import com.jitrace.app.sync.readmodel.RunRepository;
+import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import com.jitrace.app.sync.readmodel.UnitStockQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -39,7 +39,11 @@ public class GoodsListQueries {
 
     /** Counting takes longer than reading a page, and paging or sorting does not change the result. A query may name each partner. */
     private static final QueryCache.Query<Long> TOTAL = new QueryCache.Query<>(
-            total -> 100_000, GoodsSumQueries.HOLDINGS_TABLE, "product", "code_batch", ArrivalQueries.CONFIRMATIONS);
+            total -> 100_000,
+            GoodsSumQueries.HOLDINGS_TABLE,
+            "product",
+            "code_batch",
+            DeliveryStateQueries.CONFIRMATIONS);
 
     private final Databases databases;
     private final GoodsNameQueries goodsNameQueries;
@@ -47,9 +51,9 @@ public class GoodsListQueries {
     private final Clock clock;
     private final QueryCache cache;
     private final Session session;
-    private final ArrivalQueries.Factory arrivalQueriesFactory;
-    private final RunRepository runRepository;
-    private final GoodsOrderQueries goodsOrderQueries;
+    private final DeliveryStateQueries.Factory arrivalQueriesFactory;
+    private final ItemRunRepository itemRunRepository;
+    private final GoodsListSortQueries goodsListSortQueries;
     private final GoodsSumQueries goodsSumQueries;
 
     @Inject
@@ -60,9 +64,9 @@ public class GoodsListQueries {
             Clock clock,
             QueryCache cache,
             Session session,
-            ArrivalQueries.Factory arrivalQueriesFactory,
-            RunRepository runRepository,
-            GoodsOrderQueries goodsOrderQueries,
+            DeliveryStateQueries.Factory arrivalQueriesFactory,
+            ItemRunRepository itemRunRepository,
+            GoodsListSortQueries goodsListSortQueries,
             GoodsSumQueries goodsSumQueries) {
         this.cache = cache;
         this.databases = databases;
@@ -71,8 +75,8 @@ public class GoodsListQueries {
         this.clock = clock;
         this.session = session;
         this.arrivalQueriesFactory = arrivalQueriesFactory;
-        this.runRepository = runRepository;
-        this.goodsOrderQueries = goodsOrderQueries;
+        this.itemRunRepository = itemRunRepository;
+        this.goodsListSortQueries = goodsListSortQueries;
         this.goodsSumQueries = goodsSumQueries;
     }
 
@@ -83,14 +87,14 @@ public class GoodsListQueries {
 
         if (query.rowsMax() > ListQuery.PAGE_ROWS_MAX) {
             // an export's count and rows are those of one moment
-            SqlList all = goodsOrderQueries.sortable(query, condition);
+            SqlList all = goodsListSortQueries.sortable(query, condition);
             return databases.inTransaction(self, () -> all.read(session, query, rest -> rows(movable, rest)));
         }
         long total = total(filter, "COUNT(*)", condition);
-        Function<Sql, ListRows<GoodsRow>> among = some -> goodsOrderQueries
+        Function<Sql, ListRows<GoodsRow>> among = some -> goodsListSortQueries
                 .sortable(query, some)
                 .read(total, query, rest -> databases.readOnly(self, () -> rows(movable, rest)));
-        return goodsOrderQueries
+        return goodsListSortQueries
                 .beginning(query)
                 .map(first -> among.apply(Sql.of("? AND ?", condition, first)))
                 .filter(page -> page.rows().size() == Math.min(query.rowsMax(), total - page.offset()))
@@ -111,7 +115,7 @@ public class GoodsListQueries {
     /** The rows that have been at this stage longest; the others are not counted. */
     public List<GoodsRow> oldest(GoodsFilter filter, int rowsMax) {
         Sql source = Sql.of(
-                "? WHERE ? ORDER BY since, " + GoodsOrderQueries.KEY + " LIMIT ?",
+                "? WHERE ? ORDER BY since, " + GoodsListSortQueries.KEY + " LIMIT ?",
                 goodsNameQueries.followedGoods(),
                 condition(filter),
                 rowsMax);
@@ -131,7 +135,7 @@ public class GoodsListQueries {
                         number,
                         limit -> rows(
                                 movable,
-                                Sql.of("? ORDER BY " + GoodsOrderQueries.NEWEST_FIRST + " ?", source, limit))));
+                                Sql.of("? ORDER BY " + GoodsListSortQueries.NEWEST_FIRST + " ?", source, limit))));
     }
 
     /** The number of items that fit. */
@@ -145,7 +149,7 @@ public class GoodsListQueries {
     }
 
     private Sql condition(GoodsFilter filter) {
-        ArrivalQueries arrivals = filter.dependsOnArrivals()
+        DeliveryStateQueries arrivals = filter.dependsOnArrivals()
                 ? databases.readOnly(user.required().organisation(), arrivals()::prepared)
                 : arrivals();
         List<String> holders = filter.holder().equals(GoodsFilter.SELF)
@@ -169,7 +173,7 @@ public class GoodsListQueries {
                         filter.holder().equals(GoodsFilter.SELF));
     }
 
-    private Sql stage(GoodsFilter filter, ArrivalQueries arrivals) {
+    private Sql stage(GoodsFilter filter, DeliveryStateQueries arrivals) {
         return switch (filter.stage()) {
             case CURRENT -> Sql.of("status IN ('issued', 'released')");
             case ISSUED -> Sql.of("status = 'issued'");
@@ -185,15 +189,15 @@ public class GoodsListQueries {
         };
     }
 
-    private ArrivalQueries arrivals() {
+    private DeliveryStateQueries arrivals() {
         return arrivalQueriesFactory.create("h", clock.millis());
     }
 
     /** The labels of the outermost cases and pallets in which these groups are on their way to this organisation. */
-    public Map<GoodsGroup, List<String>> arrivingIn(List<GoodsGroup> groups) {
+    public Map<GoodsSumKey, List<String>> arrivingIn(List<GoodsSumKey> groups) {
         List<String> refs = groups.stream()
                 .filter(group -> goodsNameQueries.ownParties().contains(group.addressee()))
-                .map(GoodsGroup::ref)
+                .map(GoodsSumKey::ref)
                 .toList();
         if (refs.isEmpty()) {
             return Map.of();
@@ -229,7 +233,7 @@ public class GoodsListQueries {
     }
 
     /** The items of the rows with these {@linkplain GoodsRow#key keys}; empty when one of the rows has changed since it was shown. */
-    public Optional<Selection> chosen(Set<String> keys) {
+    public Optional<GoodsSelection> chosen(Set<String> keys) {
         List<String> refs =
                 keys.stream().map(key -> Sql.ascii(key.split("_", 2)[0])).toList();
         return select(
@@ -243,7 +247,7 @@ public class GoodsListQueries {
      *
      * @param shownItems what {@link #movableItems} answered for the page
      */
-    public Optional<Selection> allBut(GoodsFilter filter, long shownItems, Set<String> keys) {
+    public Optional<GoodsSelection> allBut(GoodsFilter filter, long shownItems, Set<String> keys) {
         return select(
                 condition(filter),
                 rows -> rows.stream().mapToLong(GoodsRow::items).sum() == shownItems
@@ -251,7 +255,8 @@ public class GoodsListQueries {
                 key -> !keys.contains(key));
     }
 
-    private Optional<Selection> select(Sql condition, Predicate<List<GoodsRow>> asShown, Predicate<String> wanted) {
+    private Optional<GoodsSelection> select(
+            Sql condition, Predicate<List<GoodsRow>> asShown, Predicate<String> wanted) {
         Sql movable = movable();
         return databases.inTransaction(user.required().organisation(), () -> {
             List<GoodsRow> rows =
@@ -259,16 +264,16 @@ public class GoodsListQueries {
             if (!asShown.test(rows)) {
                 return Optional.empty();
             }
-            return Optional.of(new Selection.OfRanges(rows.stream()
+            return Optional.of(new GoodsSelection.OfRanges(rows.stream()
                     .filter(row -> wanted.test(row.key()))
                     .flatMap(row -> ranges(row.group()).stream())
                     .toList()));
         });
     }
 
-    private List<Selection.Range> ranges(GoodsGroup group) {
-        return runRepository.of(group).stream()
-                .map(row -> new Selection.Range(
+    private List<GoodsSelection.Range> ranges(GoodsSumKey group) {
+        return itemRunRepository.of(group).stream()
+                .map(row -> new GoodsSelection.Range(
                         row.ref(), row.run().first(), row.run().last()))
                 .toList();
     }
@@ -283,7 +288,7 @@ public class GoodsListQueries {
 
     private List<GoodsRow> rows(Sql movable, Sql source) {
         return Sql.of(
-                        "SELECT " + GoodsOrderQueries.KEY
+                        "SELECT " + GoodsListSortQueries.KEY
                                 + ", items, since, ? AS late, usual_millis, ? AS movable, ? AS delivered FROM ?",
                         arrivals().isLate(),
                         movable,
@@ -301,8 +306,8 @@ public class GoodsListQueries {
                                 row.getBoolean("delivered")));
     }
 
-    private static GoodsGroup group(ResultSet row) throws SQLException {
-        return new GoodsGroup(
+    private static GoodsSumKey group(ResultSet row) throws SQLException {
+        return new GoodsSumKey(
                 row.getString("ref"),
                 row.getString("custodian"),
                 row.getString("addressee"),

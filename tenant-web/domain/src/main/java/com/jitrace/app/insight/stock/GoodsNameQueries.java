@@ -2,7 +2,7 @@ package com.jitrace.app.insight.stock;
 
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.PartnerEntry;
 import com.jitrace.app.organisation.partner.PartnerLookup;
@@ -106,7 +106,7 @@ public class GoodsNameQueries {
 
     private Map<String, String> others() {
         if (others == null) {
-            SignedIn who = user.required();
+            SignedInUser who = user.required();
             Map<String, String> all = new HashMap<>();
             for (Party party : own()) {
                 all.put(party.id(), who.organisationName());

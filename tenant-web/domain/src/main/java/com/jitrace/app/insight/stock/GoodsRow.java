@@ -1,6 +1,6 @@
 package com.jitrace.app.insight.stock;
 
-import com.jitrace.app.sync.readmodel.GoodsGroup;
+import com.jitrace.app.sync.readmodel.GoodsSumKey;
 
 /**
  * A group of goods in a list.
@@ -11,7 +11,7 @@ import com.jitrace.app.sync.readmodel.GoodsGroup;
  * @param delivered whether they count as delivered without a receipt
  */
 public record GoodsRow(
-        GoodsGroup group, int items, long since, boolean late, long usualMillis, boolean movable, boolean delivered) {
+        GoodsSumKey group, int items, long since, boolean late, long usualMillis, boolean movable, boolean delivered) {
     /** Names the row as it is now: when items join or leave it, the key changes, so a person never acts on goods that the page did not show. */
     public String key() {
         return String.join(

@@ -3,9 +3,9 @@ package com.jitrace.app.insight.stock;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.GoodsGroup;
+import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.sync.readmodel.ItemQueries;
-import com.jitrace.app.sync.readmodel.RunRepository;
+import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -19,13 +19,13 @@ import java.util.stream.Collectors;
 /** The printed lot numbers of goods that the caller has found in the signed-in organisation's read model. Only their brand knows every lot. */
 @ApplicationScoped
 public class LotLabelLookup {
-    private record GroupLot(GoodsGroup group, String lot) {}
+    private record GroupLot(GoodsSumKey group, String lot) {}
 
     private final Databases databases;
     private final GoodsNameQueries goodsNameQueries;
     private final LotRepository lotRepository;
     private final ItemQueries itemQueries;
-    private final RunRepository runRepository;
+    private final ItemRunRepository itemRunRepository;
 
     @Inject
     LotLabelLookup(
@@ -33,12 +33,12 @@ public class LotLabelLookup {
             GoodsNameQueries goodsNameQueries,
             LotRepository lotRepository,
             ItemQueries itemQueries,
-            RunRepository runRepository) {
+            ItemRunRepository itemRunRepository) {
         this.databases = databases;
         this.goodsNameQueries = goodsNameQueries;
         this.lotRepository = lotRepository;
         this.itemQueries = itemQueries;
-        this.runRepository = runRepository;
+        this.itemRunRepository = itemRunRepository;
     }
 
     /** @param index from 0 */
@@ -54,10 +54,11 @@ public class LotLabelLookup {
     }
 
     /** @param products of the groups' batches */
-    public Map<GoodsGroup, Set<String>> among(
-            List<GoodsGroup> groups, Map<String, GoodsNameQueries.BatchProduct> products) {
-        Map<GoodsGroup, Set<String>> all = new HashMap<>();
-        List<String> states = groups.stream().map(GoodsGroup::status).distinct().toList();
+    public Map<GoodsSumKey, Set<String>> among(
+            List<GoodsSumKey> groups, Map<String, GoodsNameQueries.BatchProduct> products) {
+        Map<GoodsSumKey, Set<String>> all = new HashMap<>();
+        List<String> states =
+                groups.stream().map(GoodsSumKey::status).distinct().toList();
         products.entrySet().stream()
                 .collect(Collectors.groupingBy(
                         one -> one.getValue().brand(), Collectors.mapping(Map.Entry::getKey, Collectors.toList())))
@@ -72,10 +73,10 @@ public class LotLabelLookup {
     }
 
     private List<GroupLot> read(OrganisationId brand, List<String> refs, List<String> statuses) {
-        return databases.readOnly(brand, () -> runRepository.states(refs, statuses)).stream()
+        return databases.readOnly(brand, () -> itemRunRepository.states(refs, statuses)).stream()
                 .filter(one -> !one.state().lot().isEmpty())
                 .map(one -> new GroupLot(
-                        GoodsGroup.of(one.ref(), one.state()), one.state().lot()))
+                        GoodsSumKey.of(one.ref(), one.state()), one.state().lot()))
                 .toList();
     }
 }

@@ -4,10 +4,10 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.sync.readmodel.GoodsGroup;
+import com.jitrace.app.sync.readmodel.GoodsSumKey;
+import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.RecalledItemQueries;
-import com.jitrace.app.sync.readmodel.RunRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -23,18 +23,18 @@ public class RecalledCountService {
     private final Databases databases;
     private final CurrentUser user;
     private final RecalledItemQueries recalledItemQueries;
-    private final RunRepository runRepository;
+    private final ItemRunRepository itemRunRepository;
 
     @Inject
     RecalledCountService(
             Databases databases,
             CurrentUser user,
             RecalledItemQueries recalledItemQueries,
-            RunRepository runRepository) {
+            ItemRunRepository itemRunRepository) {
         this.databases = databases;
         this.user = user;
         this.recalledItemQueries = recalledItemQueries;
-        this.runRepository = runRepository;
+        this.itemRunRepository = itemRunRepository;
     }
 
     /**
@@ -42,14 +42,14 @@ public class RecalledCountService {
      *
      * @param products of the groups' batches
      */
-    public Map<GoodsGroup, Long> among(List<GoodsGroup> groups, Map<String, GoodsNameQueries.BatchProduct> products) {
+    public Map<GoodsSumKey, Long> among(List<GoodsSumKey> groups, Map<String, GoodsNameQueries.BatchProduct> products) {
         Map<String, BitSet> recalled = new HashMap<>();
         products.entrySet().stream()
                 .collect(Collectors.groupingBy(
                         one -> one.getValue().brand(), Collectors.mapping(Map.Entry::getKey, Collectors.toList())))
                 .forEach((brand, refs) ->
                         recalled.putAll(databases.inTransaction(brand, () -> recalledItemQueries.of(refs))));
-        List<GoodsGroup> touched = groups.stream()
+        List<GoodsSumKey> touched = groups.stream()
                 .filter(group -> group.status().equals(ItemState.RELEASED) && recalled.containsKey(group.ref()))
                 .toList();
         return touched.isEmpty()
@@ -62,8 +62,8 @@ public class RecalledCountService {
                                         group -> count(group, recalled.getOrDefault(group.ref(), new BitSet())))));
     }
 
-    private long count(GoodsGroup group, BitSet recalled) {
-        return runRepository.of(group).stream()
+    private long count(GoodsSumKey group, BitSet recalled) {
+        return itemRunRepository.of(group).stream()
                 .mapToLong(row ->
                         recalled.get(row.run().first(), row.run().last() + 1).cardinality())
                 .sum();

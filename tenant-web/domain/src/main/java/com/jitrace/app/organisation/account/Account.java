@@ -175,7 +175,7 @@ public class Account {
         version++;
     }
 
-    SignedIn signedIn(String organisationName) {
-        return new SignedIn(id, organisationId, displayName, organisationName, roles());
+    SignedInUser signedIn(String organisationName) {
+        return new SignedInUser(id, organisationId, displayName, organisationName, roles());
     }
 }

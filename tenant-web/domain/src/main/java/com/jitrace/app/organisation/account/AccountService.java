@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 public class AccountService {
     public sealed interface SignIn permits Welcome, WrongNameOrPassword, WaitFirst {}
 
-    public record Welcome(SignedIn who) implements SignIn {}
+    public record Welcome(SignedInUser who) implements SignIn {}
 
     /** The name is unknown or the password is wrong; the answer does not tell which, so that an attacker cannot find out names. */
     public record WrongNameOrPassword() implements SignIn {}
@@ -43,11 +43,11 @@ public class AccountService {
     private final SecurityLog log;
     private final FailedSignInRepository failedSignInRepository;
     private final String hashOfNobody;
-    private final AccountQueries accountQueries;
+    private final AccountOrganisationQueries accountOrganisationQueries;
     private final AccountRepository accountRepository;
     private final ApiKeyRepository apiKeyRepository;
     private final InvitationRepository invitationRepository;
-    private final Cache<String, Optional<AccountState>> standings = Caffeine.newBuilder()
+    private final Cache<String, Optional<AccountPermissions>> standings = Caffeine.newBuilder()
             .expireAfterWrite(STANDING_KNOWN_FOR)
             .maximumSize(STANDINGS_MAX)
             .build();
@@ -59,7 +59,7 @@ public class AccountService {
             RandomGenerator random,
             SecurityLog log,
             FailedSignInRepository failedSignInRepository,
-            AccountQueries accountQueries,
+            AccountOrganisationQueries accountOrganisationQueries,
             AccountRepository accountRepository,
             ApiKeyRepository apiKeyRepository,
             InvitationRepository invitationRepository) {
@@ -69,7 +69,7 @@ public class AccountService {
         this.log = log;
         this.failedSignInRepository = failedSignInRepository;
         this.hashOfNobody = PasswordHasher.hash("nobody has this password", random);
-        this.accountQueries = accountQueries;
+        this.accountOrganisationQueries = accountOrganisationQueries;
         this.accountRepository = accountRepository;
         this.apiKeyRepository = apiKeyRepository;
         this.invitationRepository = invitationRepository;
@@ -121,7 +121,7 @@ public class AccountService {
                 .filter(account -> !account.passwordHash().isEmpty()
                         && triesName(account.login()).equals(name));
         String hash = found.map(Account::passwordHash).orElse(hashOfNobody);
-        Optional<SignedIn> who =
+        Optional<SignedInUser> who =
                 PasswordHasher.fits(password, hash) ? found.flatMap(this::unchanged) : Optional.empty();
         if (who.isEmpty()) {
             found.ifPresent(log::recordRefusalLater);
@@ -136,15 +136,15 @@ public class AccountService {
     }
 
     /** Empty when the account is disabled, or got another password while the hash was computed. */
-    private Optional<SignedIn> unchanged(Account before) {
+    private Optional<SignedInUser> unchanged(Account before) {
         return databases.inControlTransaction(() -> Optional.of(
                         accountRepository.find(before.id()).orElseThrow())
                 .filter(now -> !now.disabled() && now.passwordHash().equals(before.passwordHash()))
-                .map(now -> accountQueries.describe(now)));
+                .map(now -> accountOrganisationQueries.describe(now)));
     }
 
     /** Asks a signed-in person for the password again; returns the key of a text when it is not accepted. */
-    public Optional<String> refusePassword(SignedIn who, String password) {
+    public Optional<String> refusePassword(SignedInUser who, String password) {
         String login = login(who.accountId());
         return switch (PasswordHasher.SLOTS.work(() -> tryPassword(login, password))) {
             case Welcome welcome -> Optional.empty();
@@ -154,13 +154,14 @@ public class AccountService {
     }
 
     /** The permissions of an account, at most two seconds old; empty when the account is disabled. */
-    public Optional<AccountState> standing(String accountId) {
+    public Optional<AccountPermissions> standing(String accountId) {
         return standings.get(
                 accountId,
                 id -> databases.inControlTransaction(() -> accountRepository
                         .find(id)
                         .filter(account -> !account.disabled())
-                        .map(account -> new AccountState(accountQueries.describe(account), account.version()))));
+                        .map(account -> new AccountPermissions(
+                                accountOrganisationQueries.describe(account), account.version()))));
     }
 
     void disable(Account account) {
@@ -186,7 +187,7 @@ public class AccountService {
         List<String> federated = accountRepository.federatedThrough(account.id());
         accountRepository.endLinksOf(account.id(), federated, clock.millis());
         // their sessions end at once, not at the next renewal
-        accountQueries.deleteProviderGrants(federated);
+        accountOrganisationQueries.deleteProviderGrants(federated);
         federated.forEach(id -> accountRepository.lock(id).orElseThrow().endSessions());
         databases.afterCommit(() -> federated.forEach(this::changed));
     }
@@ -219,15 +220,15 @@ public class AccountService {
     }
 
     /** The account with this sign-in name, as after signing in; for start-up work in a user's name. */
-    public Optional<SignedIn> byLogin(String login) {
-        return databases.inControlTransaction(
-                () -> accountRepository.findByLogin(login).map(account -> accountQueries.describe(account)));
+    public Optional<SignedInUser> byLogin(String login) {
+        return databases.inControlTransaction(() ->
+                accountRepository.findByLogin(login).map(account -> accountOrganisationQueries.describe(account)));
     }
 
     /** The account with this id, as after signing in; for work that continues after its user has signed out. */
-    public Optional<SignedIn> byId(String accountId) {
+    public Optional<SignedInUser> byId(String accountId) {
         return databases.inControlTransaction(
-                () -> accountRepository.find(accountId).map(account -> accountQueries.describe(account)));
+                () -> accountRepository.find(accountId).map(account -> accountOrganisationQueries.describe(account)));
     }
 
     /** The ids of an organisation's enabled accounts with one of these roles, for notifications. */

@@ -25,7 +25,7 @@ public class AllowedInterceptor {
         Allowed rule = onMethod != null
                 ? onMethod
                 : call.getMethod().getDeclaringClass().getAnnotation(Allowed.class);
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         if (rule == null || Arrays.stream(rule.value()).noneMatch(who::has)) {
             throw new AccessDeniedException("your role does not allow this");
         }

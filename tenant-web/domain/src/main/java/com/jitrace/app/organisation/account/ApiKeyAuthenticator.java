@@ -20,7 +20,7 @@ public class ApiKeyAuthenticator {
             new QueryCache.Query<>("api_key", "account", "organisation");
 
     /** The account of an API key, and what the key can be used for. */
-    public record KeyHolder(SignedIn who, Set<ApiKeyScope> scopes, String keyLine) {
+    public record KeyHolder(SignedInUser who, Set<ApiKeyScope> scopes, String keyLine) {
         public KeyHolder {
             scopes = Set.copyOf(scopes);
         }

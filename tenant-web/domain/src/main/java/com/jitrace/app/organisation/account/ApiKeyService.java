@@ -71,7 +71,7 @@ public class ApiKeyService {
     /** Returns the secret, which cannot be shown again. Empty when there are too many keys. */
     public Optional<String> create(KeyRequest wish) {
         RequestOrigin.requireRecentFactor();
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         if (databases.inControlTransaction(
                 () -> accountRepository.find(who.accountId()).orElseThrow().federated())) {
             throw new AccessDeniedException("a key would outlast the removal of this person at the identity provider");
@@ -87,7 +87,7 @@ public class ApiKeyService {
     /** Returns the secret of a successor with the same label, scopes and lifetime. Empty unless this is an own valid key without a successor. */
     public Optional<String> rotate(String id) {
         RequestOrigin.requireRecentFactor();
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         return databases.inControlTransaction(() -> apiKeyRepository
                 .lockAmong(ofOwner(), id)
                 .filter(key -> state(key) == State.VALID)

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class CurrentUser {
     private @Nullable SecurityContext security;
-    private @Nullable SignedIn named;
+    private @Nullable SignedInUser named;
     private WorkOrigin origin = WorkOrigin.REQUEST;
 
     @Inject
@@ -20,7 +20,7 @@ public class CurrentUser {
 
     protected CurrentUser() {}
 
-    public Optional<SignedIn> who() {
+    public Optional<SignedInUser> who() {
         if (named != null) {
             return Optional.of(named);
         }
@@ -32,12 +32,12 @@ public class CurrentUser {
     }
 
     /** The signed-in user; throws {@link AccessDeniedException} when there is none. */
-    public SignedIn required() {
+    public SignedInUser required() {
         return who().orElseThrow(() -> new AccessDeniedException("sign in first"));
     }
 
     /** Sets the user of this request context, and where the work comes from. */
-    public void actAs(SignedIn actor, WorkOrigin from) {
+    public void actAs(SignedInUser actor, WorkOrigin from) {
         named = actor;
         origin = from;
     }

@@ -29,7 +29,7 @@ public class FederatedAccountService {
     private final SecurityLog log;
     private final Clock clock;
     private final IdGenerator idGenerator;
-    private final AccountQueries accountQueries;
+    private final AccountOrganisationQueries accountOrganisationQueries;
     private final AccountRepository accountRepository;
 
     @Inject
@@ -39,14 +39,14 @@ public class FederatedAccountService {
             SecurityLog log,
             Clock clock,
             IdGenerator idGenerator,
-            AccountQueries accountQueries,
+            AccountOrganisationQueries accountOrganisationQueries,
             AccountRepository accountRepository) {
         this.databases = databases;
         this.accountService = accountService;
         this.log = log;
         this.clock = clock;
         this.idGenerator = idGenerator;
-        this.accountQueries = accountQueries;
+        this.accountOrganisationQueries = accountOrganisationQueries;
         this.accountRepository = accountRepository;
     }
 
@@ -55,10 +55,10 @@ public class FederatedAccountService {
      *
      * @param setBy the administrator who set the provider up at {@code setAt}, and so could have made this person up
      */
-    public Optional<SignedIn> admit(OrganisationId organisation, Person person, String setBy, long setAt) {
+    public Optional<SignedInUser> admit(OrganisationId organisation, Person person, String setBy, long setAt) {
         String hash = SecretTokens.sha256(organisation + " " + person.subject());
         return databases.inControlTransaction(() -> {
-            accountQueries.lockOrganisation(organisation.value());
+            accountOrganisationQueries.lockOrganisation(organisation.value());
             Optional<Account> known = accountRepository.findBySubject(hash);
             if (person.roles().isEmpty()
                     || known.map(Account::disabled)
@@ -87,7 +87,7 @@ public class FederatedAccountService {
                 }
                 changed(account, known.isEmpty() ? SecurityEvent.Kind.JOINED : SecurityEvent.Kind.ROLES);
             }
-            return Optional.of(accountQueries.describe(account));
+            return Optional.of(accountOrganisationQueries.describe(account));
         });
     }
 
@@ -99,7 +99,7 @@ public class FederatedAccountService {
     }
 
     private void changed(Account account, SecurityEvent.Kind kind) {
-        SignedIn who = accountQueries.describe(account);
+        SignedInUser who = accountOrganisationQueries.describe(account);
         databases.afterCommit(() -> {
             accountService.changed(account.id());
             log.record(who, kind, account.login() + " " + Account.written(who.roles()));

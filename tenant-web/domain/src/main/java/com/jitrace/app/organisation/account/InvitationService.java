@@ -45,7 +45,7 @@ public class InvitationService {
     private final Clock clock;
     private final RandomGenerator random;
     private final SecurityLog log;
-    private final AccountQueries accountQueries;
+    private final AccountOrganisationQueries accountOrganisationQueries;
     private final AccountRepository accountRepository;
     private final InvitationRepository invitationRepository;
     private final MailboxRepository mailboxRepository;
@@ -60,7 +60,7 @@ public class InvitationService {
             Clock clock,
             RandomGenerator random,
             SecurityLog log,
-            AccountQueries accountQueries,
+            AccountOrganisationQueries accountOrganisationQueries,
             AccountRepository accountRepository,
             InvitationRepository invitationRepository,
             MailboxRepository mailboxRepository,
@@ -69,7 +69,7 @@ public class InvitationService {
         this.clock = clock;
         this.random = random;
         this.log = log;
-        this.accountQueries = accountQueries;
+        this.accountOrganisationQueries = accountOrganisationQueries;
         this.accountRepository = accountRepository;
         this.invitationRepository = invitationRepository;
         this.mailboxRepository = mailboxRepository;
@@ -94,7 +94,7 @@ public class InvitationService {
     }
 
     /** Sends the link and shows it to no one, so its use confirms the address. Returns the key of a text when it is refused. */
-    Optional<String> send(SignedIn by, Invitee guest, MailRecipient to) {
+    Optional<String> send(SignedInUser by, Invitee guest, MailRecipient to) {
         return databases.inControlTransaction(() -> {
             Optional<String> refusal = mail.refusal(to, "invitation");
             if (refusal.isEmpty()) {
@@ -135,7 +135,7 @@ public class InvitationService {
     }
 
     /** A new link for the first person of an organisation that has no account yet, if somebody of the caller's organisation made the old one. */
-    public Optional<String> renewFirst(OrganisationId organisation, SignedIn by) {
+    public Optional<String> renewFirst(OrganisationId organisation, SignedInUser by) {
         return databases.inControlTransaction(() -> invitationRepository
                 .first(organisation)
                 .filter(first -> accountRepository.ofOrganisation(organisation).isEmpty())
@@ -189,7 +189,7 @@ public class InvitationService {
     public Optional<Welcome> look(String token) {
         return databases.inControlTransaction(() -> open(token)
                 .map(found -> new Welcome(
-                        accountQueries
+                        accountOrganisationQueries
                                 .findOrganisation(found.organisation().value())
                                 .orElseThrow()
                                 .name(),
@@ -209,7 +209,7 @@ public class InvitationService {
             return new NotJoined(fault.get());
         }
         String hash = PasswordHasher.hash(password, random);
-        Optional<SignedIn> joined = databases.inControlTransaction(() -> open(token)
+        Optional<SignedInUser> joined = databases.inControlTransaction(() -> open(token)
                 .filter(found ->
                         accountRepository.findByLogin(found.guest().login()).isEmpty())
                 .map(found -> join(found, hash)));
@@ -220,7 +220,7 @@ public class InvitationService {
         return joined.isPresent() ? new Joined(seen.get().login()) : new NotJoined("join.gone");
     }
 
-    private SignedIn join(Invitation invitation, String passwordHash) {
+    private SignedInUser join(Invitation invitation, String passwordHash) {
         if (!invitationRepository.lock(invitation) || !invitation.openAt(clock.millis())) {
             throw new AccessDeniedException("this invitation was used just now");
         }
@@ -241,7 +241,7 @@ public class InvitationService {
         invitation
                 .recipient()
                 .ifPresent(to -> mailboxRepository.findOrInsert(account.id()).confirm(to));
-        return account.signedIn(accountQueries
+        return account.signedIn(accountOrganisationQueries
                 .findOrganisation(account.organisationId())
                 .orElseThrow()
                 .name());

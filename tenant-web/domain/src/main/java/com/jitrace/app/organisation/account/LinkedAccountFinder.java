@@ -63,7 +63,7 @@ public class LinkedAccountFinder {
      * Whether decider and asker may be one person. Accounts that are connected only by invitations pass while the organisation has nobody else with one of
      * these roles, because a new brand could approve nothing otherwise.
      */
-    public boolean anotherMustDecide(SignedIn decider, String askerId, Set<Role> deciders) {
+    public boolean anotherMustDecide(SignedInUser decider, String askerId, Set<Role> deciders) {
         return databases.inControlTransaction(() -> {
             Ties ties = ties(decider);
             return ties.connect(askerId, decider.accountId())
@@ -78,7 +78,7 @@ public class LinkedAccountFinder {
     }
 
     /** One who was just disabled or demoted still counts, or an administrator could remove the others first. */
-    public boolean isOnlyAdministrator(SignedIn who) {
+    public boolean isOnlyAdministrator(SignedInUser who) {
         return databases.inControlTransaction(() -> accountRepository.ofOrganisation(who.organisation()).stream()
                 .filter(account -> account.holdsOffice() || account.wasDemotedAfter(since()))
                 .map(Account::id)
@@ -86,12 +86,12 @@ public class LinkedAccountFinder {
                 .equals(List.of(who.accountId())));
     }
 
-    boolean mayBeOnePerson(SignedIn who, String otherId) {
+    boolean mayBeOnePerson(SignedInUser who, String otherId) {
         return ties(who).connect(who.accountId(), otherId);
     }
 
     /** One who was just disabled or demoted still counts, or an operator could remove the others first. */
-    boolean hasSecondOperator(SignedIn operator) {
+    boolean hasSecondOperator(SignedInUser operator) {
         return hasIndependent(
                 operator,
                 ties(operator),
@@ -99,13 +99,13 @@ public class LinkedAccountFinder {
                 account -> account.holdsOffice() || account.wasDemotedAfter(since()));
     }
 
-    private boolean hasIndependent(SignedIn member, Ties ties, String askerId, Predicate<Account> eligible) {
+    private boolean hasIndependent(SignedInUser member, Ties ties, String askerId, Predicate<Account> eligible) {
         return accountRepository.ofOrganisation(member.organisation()).stream()
                 .filter(eligible)
                 .anyMatch(account -> !ties.connect(askerId, account.id()));
     }
 
-    private Ties ties(SignedIn member) {
+    private Ties ties(SignedInUser member) {
         return new Ties(accountRepository.sponsorshipsSince(member.organisationId(), since()));
     }
 

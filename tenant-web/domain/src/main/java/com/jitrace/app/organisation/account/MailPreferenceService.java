@@ -62,7 +62,7 @@ public class MailPreferenceService {
         this.queuedMailRepository = queuedMailRepository;
     }
 
-    public Mailbox own() {
+    public AccountMailSettings own() {
         return databases.inControlTransaction(
                 () -> mailboxRepository.findOrNew(user.required().accountId()));
     }
@@ -70,7 +70,7 @@ public class MailPreferenceService {
     /** Sends a link to a new address; returns the key of a text when it is refused. It takes the password, because the address can replace it. */
     public Optional<String> ask(MailRecipient to, String password) {
         RequestOrigin.requireRecentFactor();
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         String token = SecretTokens.random(random);
         return accountService
                 .refusePassword(who, password)
@@ -96,14 +96,14 @@ public class MailPreferenceService {
     }
 
     public void remove() {
-        replace(Mailbox::clear);
+        replace(AccountMailSettings::clear);
     }
 
     /** The address that ends is told, and the links for a new password that it got end too. */
-    private void replace(Consumer<Mailbox> change) {
-        SignedIn who = user.required();
+    private void replace(Consumer<AccountMailSettings> change) {
+        SignedInUser who = user.required();
         databases.inControlTransaction(() -> {
-            Mailbox box = mailboxRepository.findOrInsert(who.accountId());
+            AccountMailSettings box = mailboxRepository.findOrInsert(who.accountId());
             box.recipient()
                     .ifPresent(old -> mail.add(
                             who.organisationId(), MailContent.of(old, "address-ended", "/console/mail.xhtml")));
@@ -114,7 +114,7 @@ public class MailPreferenceService {
         log.record(who, SecurityEvent.Kind.MAIL_ADDRESS, "");
     }
 
-    public void choose(Map<Mailbox.Topic, Mailbox.Pace> paces, Language language) {
+    public void choose(Map<AccountMailSettings.Topic, AccountMailSettings.Pace> paces, Language language) {
         databases.inControlTransaction(() -> {
             mailboxRepository.findOrInsert(user.required().accountId()).choose(paces, language);
             return true;
@@ -123,8 +123,8 @@ public class MailPreferenceService {
 
     /** Undelivered e-mails: the user's own; for administrators those of the organisation, for leading operators those to applicants too. */
     public List<QueuedMail> undelivered() {
-        SignedIn who = user.required();
-        Mailbox own = own();
+        SignedInUser who = user.required();
+        AccountMailSettings own = own();
         return databases.inControlTransaction(() -> {
             boolean leads =
                     accountRepository.find(who.accountId()).orElseThrow().leads();

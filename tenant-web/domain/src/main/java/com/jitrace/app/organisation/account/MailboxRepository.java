@@ -20,12 +20,13 @@ public class MailboxRepository implements RestoredControlLinks {
     }
 
     /** The account's mailbox, or an empty one that is not stored. */
-    public Mailbox findOrNew(String accountId) {
-        return Objects.requireNonNullElseGet(session.find(Mailbox.class, accountId), () -> new Mailbox(accountId));
+    public AccountMailSettings findOrNew(String accountId) {
+        return Objects.requireNonNullElseGet(
+                session.find(AccountMailSettings.class, accountId), () -> new AccountMailSettings(accountId));
     }
 
-    Mailbox findOrInsert(String accountId) {
-        Mailbox box = findOrNew(accountId);
+    AccountMailSettings findOrInsert(String accountId) {
+        AccountMailSettings box = findOrNew(accountId);
         session.persist(box);
         return box;
     }

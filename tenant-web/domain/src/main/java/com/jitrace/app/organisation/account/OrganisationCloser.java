@@ -18,7 +18,7 @@ public class OrganisationCloser {
     private final AccountService accountService;
     private final SecurityLog log;
     private final Clock clock;
-    private final AccountQueries accountQueries;
+    private final AccountOrganisationQueries accountOrganisationQueries;
     private final AccountRepository accountRepository;
 
     @Inject
@@ -27,22 +27,22 @@ public class OrganisationCloser {
             AccountService accountService,
             SecurityLog log,
             Clock clock,
-            AccountQueries accountQueries,
+            AccountOrganisationQueries accountOrganisationQueries,
             AccountRepository accountRepository) {
         this.databases = databases;
         this.accountService = accountService;
         this.log = log;
         this.clock = clock;
-        this.accountQueries = accountQueries;
+        this.accountOrganisationQueries = accountOrganisationQueries;
         this.accountRepository = accountRepository;
     }
 
     public void round() {
         long now = clock.millis();
-        for (String id : databases.inControlTransaction(() -> accountQueries.organisationsDueToEnd(now))) {
+        for (String id : databases.inControlTransaction(() -> accountOrganisationQueries.organisationsDueToEnd(now))) {
             databases.inControlTransaction(() -> {
                 // another web node, or an administrator who withdraws the end, may be faster
-                if (accountQueries.lockIfDueToEnd(id, now)) {
+                if (accountOrganisationQueries.lockIfDueToEnd(id, now)) {
                     close(new OrganisationId(id));
                 }
                 return true;
@@ -56,9 +56,9 @@ public class OrganisationCloser {
         List<String> ids = team.stream().map(Account::id).toList();
         accountRepository.endLinksMadeBy(ids, clock.millis());
         for (String table : TABLES_OF_ORGANISATIONS) {
-            accountQueries.deleteRowsOf(table, organisation);
+            accountOrganisationQueries.deleteRowsOf(table, organisation);
         }
-        accountQueries.markEnded(organisation);
+        accountOrganisationQueries.markEnded(organisation);
         databases.afterCommit(() -> {
             ids.forEach(accountService::changed);
             log.recordOfInstallation(organisation, SecurityEvent.Kind.ENDED, "");

@@ -46,7 +46,7 @@ public class OwnPasswordService {
         Role.AUDITOR
     })
     public Optional<String> changePassword(String old, String wanted) {
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         String login = accountService.login(who.accountId());
         Optional<String> fault = accountService.refusePassword(who, old).or(() -> PasswordRule.fault(wanted, login));
         if (fault.isPresent()) {

@@ -41,7 +41,7 @@ public class PasswordLinkService {
     private final SecurityLog log;
     private final Clock clock;
     private final RandomGenerator random;
-    private final AccountQueries accountQueries;
+    private final AccountOrganisationQueries accountOrganisationQueries;
     private final AccountRepository accountRepository;
     private final ApiKeyRepository apiKeyRepository;
     private final MailboxRepository mailboxRepository;
@@ -63,7 +63,7 @@ public class PasswordLinkService {
             SecurityLog log,
             Clock clock,
             RandomGenerator random,
-            AccountQueries accountQueries,
+            AccountOrganisationQueries accountOrganisationQueries,
             AccountRepository accountRepository,
             ApiKeyRepository apiKeyRepository,
             MailboxRepository mailboxRepository,
@@ -73,7 +73,7 @@ public class PasswordLinkService {
         this.log = log;
         this.clock = clock;
         this.random = random;
-        this.accountQueries = accountQueries;
+        this.accountOrganisationQueries = accountOrganisationQueries;
         this.accountRepository = accountRepository;
         this.apiKeyRepository = apiKeyRepository;
         this.mailboxRepository = mailboxRepository;
@@ -155,7 +155,7 @@ public class PasswordLinkService {
             return new NotChosen(fault.orElse("password.link-gone"));
         }
         String hash = PasswordHasher.hash(password, random);
-        Optional<SignedIn> who =
+        Optional<SignedInUser> who =
                 databases.inControlTransaction(() -> open(token).map(account -> {
                     PasswordLink link = passwordLinkRepository
                             .find(SecretTokens.sha256(token))
@@ -165,7 +165,7 @@ public class PasswordLinkService {
                         handOver(account, link.createdBy());
                     }
                     account.newPassword(hash);
-                    return accountQueries.describe(account);
+                    return accountOrganisationQueries.describe(account);
                 }));
         who.ifPresent(person -> {
             accountService.changed(person.accountId());
@@ -180,13 +180,13 @@ public class PasswordLinkService {
     /** A helper's link also takes an account back from an intruder, so its other ways to sign in, its API keys and the access that it has given end. */
     private void handOver(Account account, String helper) {
         accountRepository.noteReset(account, helper, clock.millis());
-        Mailbox box = mailboxRepository.findOrNew(account.id());
+        AccountMailSettings box = mailboxRepository.findOrNew(account.id());
         box.recipient()
                 .ifPresent(to -> mail.add(
                         account.organisationId(),
                         MailContent.of(to, "helped", "/console/account.xhtml", account.login())));
         box.clear();
-        accountQueries.deleteFactors(account.id());
+        accountOrganisationQueries.deleteFactors(account.id());
         apiKeyRepository.revokeAll(account.id(), clock.millis());
         accountService.endGrantsOf(account);
     }

@@ -74,7 +74,7 @@ public class PasswordResetService {
             throw new AccessDeniedException(
                     "only an administrator of the organisation helps its people with their passwords");
         }
-        SignedIn admin = user.required();
+        SignedInUser admin = user.required();
         return help(
                 admin.organisation(),
                 () -> accountRepository
@@ -107,7 +107,7 @@ public class PasswordResetService {
 
     private Help help(OrganisationId organisation, Supplier<Optional<Account>> whom) {
         RequestOrigin.requireRecentFactor();
-        SignedIn helper = user.required();
+        SignedInUser helper = user.required();
         Help help = databases.inControlTransaction(() -> whom.get()
                 .<Help>map(account -> refusal(account.id(), account.roles(), account.disabled(), helper)
                         .or(() -> account.federated() ? Optional.of("provider.decides") : Optional.empty())
@@ -120,7 +120,7 @@ public class PasswordResetService {
         return help;
     }
 
-    private Link make(Account account, SignedIn helper) {
+    private Link make(Account account, SignedInUser helper) {
         String token = passwordLinkService.make(account, helper.accountId());
         boolean pending = !account.organisationId().equals(helper.organisationId())
                 && linkedAccountFinder.hasSecondOperator(helper);
@@ -146,7 +146,7 @@ public class PasswordResetService {
     @Allowed(Role.OPERATOR)
     public Optional<String> confirm(String organisationId) {
         RequestOrigin.requireRecentFactor();
-        SignedIn second = user.required();
+        SignedInUser second = user.required();
         return databases.inControlTransaction(() -> {
             Optional<PasswordLink> link = passwordLinkService.unconfirmed().stream()
                     .filter(one ->
@@ -177,7 +177,7 @@ public class PasswordResetService {
         if (!leads()) {
             return Set.of();
         }
-        SignedIn admin = user.required();
+        SignedInUser admin = user.required();
         return databases.inControlTransaction(() -> accountRepository.ofOrganisation(admin.organisation())).stream()
                 .filter(one -> !one.federated()
                         && refusal(one.id(), one.roles(), one.disabled(), admin).isEmpty())
@@ -186,7 +186,7 @@ public class PasswordResetService {
     }
 
     /** Key of a text that says why this user cannot create a link for the account; empty when it is possible. */
-    static Optional<String> refusal(String accountId, Set<Role> roles, boolean disabled, SignedIn helper) {
+    static Optional<String> refusal(String accountId, Set<Role> roles, boolean disabled, SignedInUser helper) {
         if (accountId.equals(helper.accountId())) {
             return Optional.of("password.link-self"); // otherwise an open session would be enough to take it over
         }

@@ -62,17 +62,17 @@ public class SecurityLog {
     }
 
     /** Records what a user did, in a transaction of its own on the database of the user's organisation. */
-    public void record(SignedIn who, SecurityEvent.Kind kind, String subject) {
+    public void record(SignedInUser who, SecurityEvent.Kind kind, String subject) {
         record(who.organisation(), who, kind, subject);
     }
 
     /** The same in the log of another organisation that is concerned. */
-    void record(OrganisationId concerned, SignedIn who, SecurityEvent.Kind kind, String subject) {
+    void record(OrganisationId concerned, SignedInUser who, SecurityEvent.Kind kind, String subject) {
         write(concerned, entry(kind, who.accountId(), who.displayName(), subject));
     }
 
     /** The same in the caller's transaction on the organisation's database. */
-    public void recordInTransaction(SignedIn who, SecurityEvent.Kind kind, String subject) {
+    public void recordInTransaction(SignedInUser who, SecurityEvent.Kind kind, String subject) {
         append(entry(kind, who.accountId(), who.displayName(), subject));
     }
 
@@ -92,7 +92,7 @@ public class SecurityLog {
     }
 
     /** The same for what a user of the brand, or of one of its partners, did in the brand's database. */
-    public void recordAtBrand(OrganisationId brand, SignedIn who, SecurityEvent.Kind kind, String subject) {
+    public void recordAtBrand(OrganisationId brand, SignedInUser who, SecurityEvent.Kind kind, String subject) {
         if (who.organisation().equals(brand)) {
             recordInTransaction(who, kind, subject);
         } else {

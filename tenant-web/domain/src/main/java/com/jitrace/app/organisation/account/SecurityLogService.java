@@ -52,7 +52,7 @@ public class SecurityLogService {
 
     /** The whole log for an export, oldest first; it is read in portions while the caller goes through it. */
     public Iterable<List<SecurityEvent>> all() {
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         log.record(who, SecurityEvent.Kind.EXPORT, "security-log.jsonl");
         return portions(who.organisation());
     }

@@ -6,17 +6,17 @@ import java.util.Set;
 /** The container's principal with our data of the user. */
 public final class SignedInPrincipal extends CallerPrincipal {
     private static final long serialVersionUID = 1L;
-    private final SignedIn signedIn;
+    private final SignedInUser signedIn;
 
     private final Set<ApiKeyScope> scopes;
     private final String keyLine;
 
-    public SignedInPrincipal(SignedIn signedIn) {
+    public SignedInPrincipal(SignedInUser signedIn) {
         this(signedIn, Set.of(ApiKeyScope.ALL), "");
     }
 
     /** @param scopes what the API key can be used for */
-    public SignedInPrincipal(SignedIn signedIn, Set<ApiKeyScope> scopes, String keyLine) {
+    public SignedInPrincipal(SignedInUser signedIn, Set<ApiKeyScope> scopes, String keyLine) {
         super(signedIn.accountId());
         this.signedIn = signedIn;
         this.scopes = Set.copyOf(scopes);
@@ -27,7 +27,7 @@ public final class SignedInPrincipal extends CallerPrincipal {
         return scopes;
     }
 
-    public SignedIn signedIn() {
+    public SignedInUser signedIn() {
         return signedIn;
     }
 

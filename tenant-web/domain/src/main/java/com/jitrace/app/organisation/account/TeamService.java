@@ -53,7 +53,7 @@ public class TeamService {
     private final InvitationService invitationService;
     private final SecurityLog log;
     private final CurrentUser user;
-    private final AccountQueries accountQueries;
+    private final AccountOrganisationQueries accountOrganisationQueries;
     private final AccountRepository accountRepository;
     private final OrganisationRepository organisationRepository;
 
@@ -64,7 +64,7 @@ public class TeamService {
             InvitationService invitationService,
             SecurityLog log,
             CurrentUser user,
-            AccountQueries accountQueries,
+            AccountOrganisationQueries accountOrganisationQueries,
             AccountRepository accountRepository,
             OrganisationRepository organisationRepository) {
         this.databases = databases;
@@ -72,7 +72,7 @@ public class TeamService {
         this.invitationService = invitationService;
         this.log = log;
         this.user = user;
-        this.accountQueries = accountQueries;
+        this.accountOrganisationQueries = accountOrganisationQueries;
         this.accountRepository = accountRepository;
         this.organisationRepository = organisationRepository;
     }
@@ -88,8 +88,8 @@ public class TeamService {
     public Set<Role> roles() {
         return databases.inControlTransaction(
                 () -> organisationRepository.worksForOthers(user.required().organisation())
-                        ? AccountRoster.withPartnerRoles(accountQueries.kindOf(user.required()))
-                        : AccountRoster.rolesOf(accountQueries.kindOf(user.required())));
+                        ? AccountRoster.withPartnerRoles(accountOrganisationQueries.kindOf(user.required()))
+                        : AccountRoster.rolesOf(accountOrganisationQueries.kindOf(user.required())));
     }
 
     public List<Member> members() {
@@ -112,7 +112,7 @@ public class TeamService {
 
     /** @param to where the link is sent; without it, the link is returned */
     public Change invite(String login, String name, Set<Role> roles, Optional<MailRecipient> to) {
-        SignedIn admin = leader();
+        SignedInUser admin = leader();
         RequestOrigin.requireRecentFactor();
         if (!Invitee.isLogin(login)) {
             return new NotDone("team.login-bad");
@@ -143,7 +143,7 @@ public class TeamService {
 
     /** Ends the invitation for this sign-in name. */
     public Change withdraw(String login) {
-        SignedIn admin = leader();
+        SignedInUser admin = leader();
         if (!invitationService.withdraw(admin.organisation(), login)) {
             return new NotDone("team.unknown");
         }
@@ -177,7 +177,7 @@ public class TeamService {
 
     /** Whether administrators are appointed; in a brand the role makes them. */
     public boolean appoints() {
-        return databases.inControlTransaction(() -> accountQueries.kindOf(user.required()))
+        return databases.inControlTransaction(() -> accountOrganisationQueries.kindOf(user.required()))
                 == Organisation.Kind.PARTNER;
     }
 
@@ -208,13 +208,13 @@ public class TeamService {
     }
 
     private Change change(String id, SecurityEvent.Kind kind, String to, Check check, Consumer<Account> act) {
-        SignedIn admin = leader();
+        SignedInUser admin = leader();
         RequestOrigin.requireRecentFactor();
         StringBuilder login = new StringBuilder();
         Optional<String> refused = databases.inControlTransaction(() -> {
             login.setLength(0);
             // a lock on the organisation's row, so that two simultaneous changes cannot remove the last administrator
-            accountQueries.lockOrganisation(admin.organisationId());
+            accountOrganisationQueries.lockOrganisation(admin.organisationId());
             Optional<Account> found = accountRepository
                     .lock(id)
                     .filter(account ->
@@ -236,7 +236,7 @@ public class TeamService {
         return new Done();
     }
 
-    private void apply(SignedIn admin, Account account, Consumer<Account> act) {
+    private void apply(SignedInUser admin, Account account, Consumer<Account> act) {
         boolean heldOffice = account.holdsOffice();
         boolean hadRole = account.roles().contains(Role.BRAND_ADMIN);
         act.accept(account);
@@ -247,16 +247,16 @@ public class TeamService {
     }
 
     /** The signed-in administrator; throws {@link AccessDeniedException} for other people. */
-    public SignedIn leader() {
+    public SignedInUser leader() {
         if (!mayLead()) {
             throw new AccessDeniedException("only an administrator of the organisation changes its team");
         }
         return user.required();
     }
 
-    private AccountRoster roster(SignedIn who) {
+    private AccountRoster roster(SignedInUser who) {
         return new AccountRoster(
-                accountQueries.kindOf(who),
+                accountOrganisationQueries.kindOf(who),
                 accountRepository.ofOrganisation(who.organisation()).stream()
                         .map(a -> new AccountRoster.Place(a.id(), a.roles(), a.leads(), a.disabled()))
                         .toList());

@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.approval;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -37,7 +37,7 @@ public interface ApprovalHandler {
     }
 
     /** What keeps the request from being executed now. It runs just before {@link #execute}, but outside any transaction. */
-    default Optional<Hindered> check(SignedIn decider, ApprovalRequest request) {
+    default Optional<Hindered> check(SignedInUser decider, ApprovalRequest request) {
         return Optional.empty();
     }
 
@@ -45,14 +45,14 @@ public interface ApprovalHandler {
      * Executes the request in the deciding user's transaction on the organisation's database. Only this database can be read, so the request must
      * contain everything else, for example the brand's party. Return {@link Hindered} before anything is written.
      */
-    Execution execute(SignedIn decider, ApprovalRequest request);
+    Execution execute(SignedInUser decider, ApprovalRequest request);
 
     /** For a use case that reaches its tables through repositories. They work in the transaction of the decision. */
     interface WithRepositories extends ApprovalHandler {
         Execution execute(ApprovalRequest request);
 
         @Override
-        default Execution execute(SignedIn decider, ApprovalRequest request) {
+        default Execution execute(SignedInUser decider, ApprovalRequest request) {
             return execute(request);
         }
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.organisation.approval;
 
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
 import jakarta.persistence.Entity;
@@ -47,7 +47,7 @@ public class ApprovalRequest {
     @SuppressWarnings("NullAway.Init")
     protected ApprovalRequest() {}
 
-    ApprovalRequest(String id, SignedIn who, ApprovalQuestion question, long now) {
+    ApprovalRequest(String id, SignedInUser who, ApprovalQuestion question, long now) {
         this.id = id;
         this.kind = question.kind();
         this.subject = question.subject();
@@ -98,7 +98,7 @@ public class ApprovalRequest {
         return words.toArray();
     }
 
-    public boolean isAskedBy(SignedIn who) {
+    public boolean isAskedBy(SignedInUser who) {
         return askedBy.equals(who.accountId());
     }
 
@@ -137,18 +137,18 @@ public class ApprovalRequest {
         return outcome == null ? "" : outcome;
     }
 
-    void decided(SignedIn who, State as, String cameOfIt, long now) {
+    void decided(SignedInUser who, State as, String cameOfIt, long now) {
         if (state != State.WAITING || isAskedBy(who)) {
             throw new IllegalStateException("request " + id + " is " + state + "; it is not for " + who.accountId());
         }
         end(who, as, cameOfIt, now);
     }
 
-    void approvedAlone(SignedIn who, String cameOfIt, long now) {
+    void approvedAlone(SignedInUser who, String cameOfIt, long now) {
         end(who, State.APPROVED, cameOfIt, now);
     }
 
-    private void end(SignedIn who, State as, String cameOfIt, long now) {
+    private void end(SignedInUser who, State as, String cameOfIt, long now) {
         state = as;
         decidedBy = who.accountId();
         decidedByName = who.displayName();

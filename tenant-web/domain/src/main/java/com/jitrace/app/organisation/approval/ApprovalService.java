@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.LinkedAccountFinder;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -84,7 +84,7 @@ public class ApprovalService {
 
     /** Approves (and executes) or declines a request of the signed-in user's organisation. */
     public Decision decide(String id, boolean approve) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         if (!ID.matcher(id).matches()) {
             return new NotFound();
         }
@@ -107,7 +107,7 @@ public class ApprovalService {
         });
     }
 
-    private Decision decide(SignedIn who, ApprovalRequest request, boolean approve) {
+    private Decision decide(SignedInUser who, ApprovalRequest request, boolean approve) {
         ApprovalHandler handler = handler(request.kind());
         if (handler.deciders().stream().noneMatch(who::has)) {
             throw new AccessDeniedException("your role does not decide this");
@@ -160,7 +160,7 @@ public class ApprovalService {
         Role.AUDITOR
     })
     public List<ApprovalRequest> all() {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         return unitOfWork.inDatabaseOf(who.organisation(), () -> approvalRequestRepository.newest(ROWS_MAX)).stream()
                 .filter(request -> request.isAskedBy(who) || isForRole(request, who))
                 .toList();
@@ -177,7 +177,7 @@ public class ApprovalService {
         Role.AUDITOR
     })
     public Optional<ApprovalRequest> find(String id) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         return ID.matcher(id).matches()
                 ? unitOfWork
                         .inDatabaseOf(who.organisation(), () -> approvalRequestRepository.find(id))
@@ -195,18 +195,18 @@ public class ApprovalService {
         Role.CLERK,
         Role.AUDITOR
     })
-    public List<ApprovalRequest> waitingFor(SignedIn who) {
+    public List<ApprovalRequest> waitingFor(SignedInUser who) {
         return unitOfWork.inDatabaseOf(who.organisation(), () -> approvalRequestRepository.waiting(ROWS_MAX)).stream()
                 .filter(request -> isFor(request, who))
                 .toList();
     }
 
     /** Whether this user can decide it now. */
-    public boolean isFor(ApprovalRequest request, SignedIn who) {
+    public boolean isFor(ApprovalRequest request, SignedInUser who) {
         return request.isWaiting() && !request.isAskedBy(who) && isForRole(request, who);
     }
 
-    private boolean isForRole(ApprovalRequest request, SignedIn who) {
+    private boolean isForRole(ApprovalRequest request, SignedInUser who) {
         return handler(request.kind()).deciders().stream().anyMatch(who::has);
     }
 

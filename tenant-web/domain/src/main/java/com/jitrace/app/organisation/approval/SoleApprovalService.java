@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.LinkedAccountFinder;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.factor.SessionAssuranceService;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -110,7 +110,7 @@ public class SoleApprovalService {
     }
 
     private Optional<ApprovalHandler.Hindered> approve(String id) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         // all own requests are locked first, so that two at the same time cannot share what is left
         if (!approvalRequestRepository.lockAskedBy(who.accountId()).contains(id)) {
             return hindered("approvals.unknown");

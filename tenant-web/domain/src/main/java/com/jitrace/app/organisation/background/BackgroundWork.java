@@ -8,5 +8,5 @@ public interface BackgroundWork {
     WorkKind kind();
 
     /** Does a bounded part of the work; called outside transactions and without a user. After an exception the organisation is parked, longer each time. */
-    NextTurn takeTurn(WorkTurn turn);
+    NextWorkTurn takeTurn(WorkTurn turn);
 }

@@ -117,11 +117,11 @@ final class TurnQueue {
     }
 
     /** An organisation that was woken during the turn stays woken. */
-    synchronized void end(WorkTurn turn, NextTurn next) {
+    synchronized void end(WorkTurn turn, NextWorkTurn next) {
         OrganisationId organisation = turn.organisation();
         account(turn);
         failuresInARow.remove(organisation);
-        if (next.equals(NextTurn.AT_ONCE)) {
+        if (next.equals(NextWorkTurn.AT_ONCE)) {
             wake(organisation);
         } else if (!waitingSince.containsKey(organisation)) {
             next.pause().ifPresent(pause -> park(organisation, pause));

@@ -21,7 +21,7 @@ public class WorkRunner implements BackgroundWorker {
     /** Stands for the organisation in periodic work. */
     public static final OrganisationId INSTALLATION = new OrganisationId("0".repeat(32));
 
-    private static final NextTurn NEXT_PERIOD = NextTurn.after(Duration.ofSeconds(3));
+    private static final NextWorkTurn NEXT_PERIOD = NextWorkTurn.after(Duration.ofSeconds(3));
 
     private final Instance<BackgroundWork> beans;
     private final Databases databases;
@@ -99,16 +99,16 @@ public class WorkRunner implements BackgroundWorker {
     }
 
     /** Takes the next turn on this thread; empty if none is due. */
-    public Optional<NextTurn> runNext(WorkKind kind) {
+    public Optional<NextWorkTurn> runNext(WorkKind kind) {
         return queue(kind).poll().map(turn -> run(kind, turn));
     }
 
-    private NextTurn run(WorkKind kind, WorkTurn turn) {
-        Optional<NextTurn> next = Optional.empty();
+    private NextWorkTurn run(WorkKind kind, WorkTurn turn) {
+        Optional<NextWorkTurn> next = Optional.empty();
         try {
             next = Optional.of(
                     learnsOfPayingBrand(turn.organisation())
-                            ? NextTurn.AT_ONCE
+                            ? NextWorkTurn.AT_ONCE
                             : workOf(kind).takeTurn(turn));
         } catch (RuntimeException e) {
             turn.failed("background work (" + kind.label() + ")", e);
@@ -121,7 +121,7 @@ public class WorkRunner implements BackgroundWorker {
                 queue(kind).endInFailure(turn);
             }
         }
-        return next.orElse(NextTurn.WHEN_WOKEN);
+        return next.orElse(NextWorkTurn.WHEN_WOKEN);
     }
 
     /** True when the organisation turns out to be a brand's partner. It must then queue again, within that brand's share. */

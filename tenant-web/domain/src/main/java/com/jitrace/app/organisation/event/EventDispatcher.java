@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.event;
 
 import com.jitrace.app.organisation.background.BackgroundWork;
-import com.jitrace.app.organisation.background.NextTurn;
+import com.jitrace.app.organisation.background.NextWorkTurn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.background.WorkTurn;
@@ -72,7 +72,7 @@ class EventDispatcher implements BackgroundWork, ScheduledTask {
     }
 
     @Override
-    public NextTurn takeTurn(WorkTurn turn) {
+    public NextWorkTurn takeTurn(WorkTurn turn) {
         OrganisationId organisation = turn.organisation();
         if (databases.readOnly(organisation, domainEventRepository::hasNewEvents)) {
             eventLog.numberNewEvents(organisation);
@@ -89,7 +89,7 @@ class EventDispatcher implements BackgroundWork, ScheduledTask {
                 }
             }
         }
-        return NextTurn.atOnceIf(more);
+        return NextWorkTurn.atOnceIf(more);
     }
 
     /** Delivers one event even without budget, so that a slow subscriber does not starve the next. True if more are due. */

@@ -3,7 +3,7 @@ package com.jitrace.app.organisation.factor;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -19,7 +19,7 @@ public class FactorPolicyService {
     private final TeamService teamService;
     private final SecurityLog log;
     private final CurrentUser user;
-    private final FactorQueries factorQueries;
+    private final FactorPolicyQueries factorPolicyQueries;
     private final FactorRepository factorRepository;
 
     @Inject
@@ -28,18 +28,18 @@ public class FactorPolicyService {
             TeamService teamService,
             SecurityLog log,
             CurrentUser user,
-            FactorQueries factorQueries,
+            FactorPolicyQueries factorPolicyQueries,
             FactorRepository factorRepository) {
         this.databases = databases;
         this.teamService = teamService;
         this.log = log;
         this.user = user;
-        this.factorQueries = factorQueries;
+        this.factorPolicyQueries = factorPolicyQueries;
         this.factorRepository = factorRepository;
     }
 
     public boolean isRequired() {
-        return databases.inControlTransaction(() -> factorQueries.isRequired(user.required()));
+        return databases.inControlTransaction(() -> factorPolicyQueries.isRequired(user.required()));
     }
 
     /** The ids of the organisation's accounts that have one; for administrators. */
@@ -50,7 +50,7 @@ public class FactorPolicyService {
 
     /** False when the administrator has none. */
     public boolean require(boolean required) {
-        SignedIn admin = teamService.leader();
+        SignedInUser admin = teamService.leader();
         RequestOrigin.requireRecentFactor();
         if (!protectedAccounts().contains(admin.accountId())) {
             return false;

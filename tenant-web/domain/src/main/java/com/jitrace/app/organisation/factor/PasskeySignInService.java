@@ -1,10 +1,10 @@
 package com.jitrace.app.organisation.factor;
 
+import com.jitrace.app.organisation.account.AccountPermissions;
 import com.jitrace.app.organisation.account.AccountService;
-import com.jitrace.app.organisation.account.AccountState;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -28,10 +28,10 @@ public class PasskeySignInService {
     }
 
     /** The enabled account whose passkey gave this answer. */
-    public Optional<SignedIn> signIn(String answer) {
+    public Optional<SignedInUser> signIn(String answer) {
         return databases.inControlTransaction(() -> passkeyVerifier.use(answer)).flatMap(passkey -> {
-            Optional<SignedIn> who =
-                    accountService.standing(passkey.accountId()).map(AccountState::who);
+            Optional<SignedInUser> who =
+                    accountService.standing(passkey.accountId()).map(AccountPermissions::who);
             who.ifPresent(person -> log.record(person, SecurityEvent.Kind.SIGN_IN, passkey.label()));
             return who;
         });

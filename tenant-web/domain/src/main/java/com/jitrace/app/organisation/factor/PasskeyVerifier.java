@@ -46,20 +46,21 @@ public class PasskeyVerifier {
         static final AttestedCredentialDataConverter KEYS = new AttestedCredentialDataConverter(new ObjectConverter());
     }
 
-    private final PasskeySite site;
+    private final PasskeyRelyingParty site;
     private final SecretSealer secretSealer;
     private final Clock clock;
     private final FactorRepository factorRepository;
 
     @Inject
-    PasskeyVerifier(PasskeySite site, SecretSealer secretSealer, Clock clock, FactorRepository factorRepository) {
+    PasskeyVerifier(
+            PasskeyRelyingParty site, SecretSealer secretSealer, Clock clock, FactorRepository factorRepository) {
         this.site = site;
         this.secretSealer = secretSealer;
         this.clock = clock;
         this.factorRepository = factorRepository;
     }
 
-    public PasskeySite site() {
+    public PasskeyRelyingParty site() {
         return site;
     }
 

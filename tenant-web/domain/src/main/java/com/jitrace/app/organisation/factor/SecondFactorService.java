@@ -29,7 +29,7 @@ public class SecondFactorService {
     private final SessionAssuranceService sessionAssuranceService;
     private final SecurityLog log;
     private final FactorCodes codes;
-    private final FactorQueries factorQueries;
+    private final FactorPolicyQueries factorPolicyQueries;
     private final FactorRepository factorRepository;
 
     @Inject
@@ -39,14 +39,14 @@ public class SecondFactorService {
             SessionAssuranceService sessionAssuranceService,
             SecurityLog log,
             FactorCodes codes,
-            FactorQueries factorQueries,
+            FactorPolicyQueries factorPolicyQueries,
             FactorRepository factorRepository) {
         this.unitOfWork = unitOfWork;
         this.passkeyVerifier = passkeyVerifier;
         this.sessionAssuranceService = sessionAssuranceService;
         this.log = log;
         this.codes = codes;
-        this.factorQueries = factorQueries;
+        this.factorPolicyQueries = factorPolicyQueries;
         this.factorRepository = factorRepository;
     }
 
@@ -109,7 +109,7 @@ public class SecondFactorService {
             if (found.isEmpty()) {
                 return new NotChanged("factors.unknown");
             }
-            if (last && factorQueries.isRequired(unitOfWork.user())) {
+            if (last && factorPolicyQueries.isRequired(unitOfWork.user())) {
                 return new NotChanged("factors.last");
             }
             (last ? all : List.of(found.get())).forEach(factorRepository::delete);

@@ -38,18 +38,18 @@ public class SessionAssuranceService {
     private final Databases databases;
     private final Clock clock;
     private final UserSessionRepository userSessionRepository;
-    private final FactorQueries factorQueries;
+    private final FactorPolicyQueries factorPolicyQueries;
 
     @Inject
     SessionAssuranceService(
             Databases databases,
             Clock clock,
             UserSessionRepository userSessionRepository,
-            FactorQueries factorQueries) {
+            FactorPolicyQueries factorPolicyQueries) {
         this.databases = databases;
         this.clock = clock;
         this.userSessionRepository = userSessionRepository;
-        this.factorQueries = factorQueries;
+        this.factorPolicyQueries = factorPolicyQueries;
     }
 
     /** At most two seconds old. */
@@ -59,7 +59,7 @@ public class SessionAssuranceService {
 
     Level read(String sessionHash) {
         return databases
-                .inControlTransaction(() -> factorQueries.standingOf(sessionHash))
+                .inControlTransaction(() -> factorPolicyQueries.standingOf(sessionHash))
                 .map(standing -> standing.federated()
                         ? Level.FEDERATED
                         : level(standing.hasFactor(), standing.requiresFactor(), standing.confirmedAt()))

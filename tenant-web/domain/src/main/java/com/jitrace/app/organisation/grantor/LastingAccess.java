@@ -12,5 +12,5 @@ public interface LastingAccess {
     String page();
 
     /** The grantors of all such access of an organisation; called outside transactions. */
-    List<Grantor> grantors(OrganisationId organisation);
+    List<AccessGrantor> grantors(OrganisationId organisation);
 }

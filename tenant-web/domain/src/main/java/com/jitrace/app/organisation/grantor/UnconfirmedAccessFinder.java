@@ -10,7 +10,7 @@ import java.util.List;
 /** Finds the lasting access that has lost its grantor and waits for an administrator. */
 @ApplicationScoped
 public class UnconfirmedAccessFinder {
-    public record Lapse(String notification, String page, Grantor grantor) {}
+    public record Lapse(String notification, String page, AccessGrantor grantor) {}
 
     private final Instance<LastingAccess> kinds;
     private final GrantorQueries grantorQueries;

@@ -13,7 +13,7 @@ import org.hibernate.Session;
 @Dependent
 class IdempotencyKeyRepository {
 
-    record Row(String hash, Optional<StoredAnswer> answer, long createdAt) {}
+    record Row(String hash, Optional<StoredIdempotentAnswer> answer, long createdAt) {}
 
     private final Session session;
 
@@ -34,8 +34,8 @@ class IdempotencyKeyRepository {
                 .findFirst();
     }
 
-    private static StoredAnswer answer(ResultSet row) throws SQLException {
-        return new StoredAnswer(
+    private static StoredIdempotentAnswer answer(ResultSet row) throws SQLException {
+        return new StoredIdempotentAnswer(
                 row.getInt("status"),
                 Optional.ofNullable(row.getString("location")).filter(text -> !text.isEmpty()),
                 Optional.ofNullable(row.getString("content_type")).filter(text -> !text.isEmpty()),
@@ -43,7 +43,7 @@ class IdempotencyKeyRepository {
     }
 
     /** Throws {@link ConstraintViolationException} when the key is there. */
-    void insert(KeyedRequest request, long now, Optional<StoredAnswer> answer) {
+    void insert(KeyedRequest request, long now, Optional<StoredIdempotentAnswer> answer) {
         Sql.of(
                         "INSERT INTO idempotency SET account_id = ?, idem_key = ?, request_hash = ?, created_at = ?, ?",
                         request.accountId(),
@@ -54,7 +54,7 @@ class IdempotencyKeyRepository {
                 .execute(session);
     }
 
-    void update(KeyedRequest request, StoredAnswer answer) {
+    void update(KeyedRequest request, StoredIdempotentAnswer answer) {
         Sql.of("UPDATE idempotency SET ? WHERE ?", columns(answer), is(request)).execute(session);
     }
 
@@ -66,7 +66,7 @@ class IdempotencyKeyRepository {
         return Sql.of("account_id = ? AND idem_key = ?", request.accountId(), request.key());
     }
 
-    private static Sql columns(StoredAnswer answer) {
+    private static Sql columns(StoredIdempotentAnswer answer) {
         return Sql.of(
                 "status = ?, location = ?, content_type = ?, body = ?",
                 answer.status(),

@@ -34,35 +34,35 @@ public class IdempotencyKeyService {
     }
 
     /** The state of the key; for an unused one, an attempt begins on this thread. */
-    public KeyState open(KeyedRequest request) {
+    public IdempotencyKeyState open(KeyedRequest request) {
         return open(request, true);
     }
 
     /**
      * The same without a query, for frequent work that has no effect outside its transaction. A key that is stored already then counts as unused,
-     * until the table refuses it or the work asks {@link KeyedAttempt#isRepeat}.
+     * until the table refuses it or the work asks {@link IdempotentAttempt#isRepeat}.
      */
-    public KeyState openUnread(KeyedRequest request) {
+    public IdempotencyKeyState openUnread(KeyedRequest request) {
         return open(request, false);
     }
 
     /** What is stored under the key of an attempt that was overtaken. */
-    public KeyState stored(KeyedRequest request) {
-        return find(request).orElseGet(KeyState.InProgress::new);
+    public IdempotencyKeyState stored(KeyedRequest request) {
+        return find(request).orElseGet(IdempotencyKeyState.InProgress::new);
     }
 
-    private KeyState open(KeyedRequest request, boolean lookUp) {
+    private IdempotencyKeyState open(KeyedRequest request, boolean lookUp) {
 
         List<String> id = List.of(request.accountId(), request.key());
         String runningHash = running.putIfAbsent(id, request.hash());
         if (runningHash != null) {
-            return runningHash.equals(request.hash()) ? stored(request) : new KeyState.Conflict();
+            return runningHash.equals(request.hash()) ? stored(request) : new IdempotencyKeyState.Conflict();
         }
         boolean begun = false;
         try {
-            Optional<KeyState> known = lookUp ? find(request) : Optional.empty();
+            Optional<IdempotencyKeyState> known = lookUp ? find(request) : Optional.empty();
             begun = known.isEmpty();
-            return known.orElseGet(() -> new KeyState.Unused(new KeyedAttempt(
+            return known.orElseGet(() -> new IdempotencyKeyState.Unused(new IdempotentAttempt(
                     idempotencyKeyRepository, databases, request, clock, lookUp, () -> running.remove(id))));
         } finally {
             if (!begun) {
@@ -71,20 +71,20 @@ public class IdempotencyKeyService {
         }
     }
 
-    private Optional<KeyState> find(KeyedRequest request) {
+    private Optional<IdempotencyKeyState> find(KeyedRequest request) {
         return databases
                 .readOnly(request.organisation(), () -> idempotencyKeyRepository.find(request))
                 .map(row -> state(request, row));
     }
 
-    private KeyState state(KeyedRequest request, IdempotencyKeyRepository.Row row) {
+    private IdempotencyKeyState state(KeyedRequest request, IdempotencyKeyRepository.Row row) {
         if (!row.hash().equals(request.hash())) {
-            return new KeyState.Conflict();
+            return new IdempotencyKeyState.Conflict();
         } else if (row.answer().isPresent()) {
-            return new KeyState.Answered(row.answer().get());
+            return new IdempotencyKeyState.Answered(row.answer().get());
         }
         return clock.millis() - row.createdAt() < RUNNING_MAX.toMillis()
-                ? new KeyState.InProgress()
-                : new KeyState.Interrupted();
+                ? new IdempotencyKeyState.InProgress()
+                : new IdempotencyKeyState.Interrupted();
     }
 }

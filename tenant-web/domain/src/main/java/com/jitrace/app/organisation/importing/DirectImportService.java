@@ -2,10 +2,10 @@ package com.jitrace.app.organisation.importing;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.importing.RowChange.RowEffect;
+import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.table.FieldFile;
-import com.jitrace.app.table.NamedChoices;
+import com.jitrace.app.table.MappedTable;
+import com.jitrace.app.table.NamedColumnChoices;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTableException;
@@ -20,15 +20,15 @@ import java.util.Optional;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class DirectImportService {
 
-    public record FileRequest(String kind, ImportOptions options, NamedChoices choices) {}
+    public record FileRequest(String kind, ImportOptions options, NamedColumnChoices choices) {}
 
     /** @param job that records the file; the outcome then counts what it is going to do */
-    public record Imported(FileCheck check, SaveResult outcome, Optional<String> job) {}
+    public record Imported(ImportFileCheck check, SaveResult outcome, Optional<String> job) {}
 
     private final UnitOfWork unitOfWork;
     private final ImporterRegistry importerRegistry;
     private final ImportJob importJob;
-    private final ColumnMemory memory;
+    private final RememberedColumnChoices rememberedColumnChoices;
     private final FileImportRepository fileImportRepository;
 
     @Inject
@@ -36,17 +36,17 @@ public class DirectImportService {
             UnitOfWork unitOfWork,
             ImporterRegistry importerRegistry,
             ImportJob importJob,
-            ColumnMemory memory,
+            RememberedColumnChoices rememberedColumnChoices,
             FileImportRepository fileImportRepository) {
         this.unitOfWork = unitOfWork;
         this.importerRegistry = importerRegistry;
         this.importJob = importJob;
-        this.memory = memory;
+        this.rememberedColumnChoices = rememberedColumnChoices;
         this.fileImportRepository = fileImportRepository;
     }
 
-    public FileCheck dryRun(FileRequest request, byte[] bytes, FileCheck.Window window) {
-        try (TableSlot slot = TableSlot.forRequest()) {
+    public ImportFileCheck dryRun(FileRequest request, byte[] bytes, ImportFileCheck.Window window) {
+        try (ImportMemorySlot slot = ImportMemorySlot.forRequest()) {
             return check(request, bytes, window, slot).check();
         } catch (UnreadableTableException e) {
             return unreadable(e);
@@ -55,14 +55,14 @@ public class DirectImportService {
 
     /** @param rowsAtOnceMax for more rows a job is started */
     public Imported take(FileRequest request, byte[] bytes, int rowsAtOnceMax) {
-        try (TableSlot slot = TableSlot.forRequest()) {
-            CheckedFile checked = check(request, bytes, FileCheck.Window.NONE, slot);
-            FileCheck check = checked.check();
+        try (ImportMemorySlot slot = ImportMemorySlot.forRequest()) {
+            CheckedImportFile checked = check(request, bytes, ImportFileCheck.Window.NONE, slot);
+            ImportFileCheck check = checked.check();
             if (!check.isGood()) {
                 return refused(check);
             }
             if (!request.choices().matched().isEmpty()) {
-                memory.remember(
+                rememberedColumnChoices.remember(
                         importerRegistry.of(request.kind()),
                         request.options(),
                         check.file().table(),
@@ -76,15 +76,17 @@ public class DirectImportService {
         }
     }
 
-    private CheckedFile check(FileRequest request, byte[] bytes, FileCheck.Window window, TableSlot slot)
+    private CheckedImportFile check(
+            FileRequest request, byte[] bytes, ImportFileCheck.Window window, ImportMemorySlot slot)
             throws UnreadableTableException {
         Importer importer = importerRegistry.of(request.kind());
         Table table = slot.admitting(importer.read(bytes, request.options()));
         if (table.rows().isEmpty() && !importer.mayBeEmpty()) {
             throw new UnreadableTableException("table.empty");
         }
-        ColumnMemory.ChosenTable chosen = memory.forProgram(importer, request.options(), table, request.choices());
-        return CheckedFile.of(
+        RememberedColumnChoices.ChosenTable chosen =
+                rememberedColumnChoices.forProgram(importer, request.options(), table, request.choices());
+        return CheckedImportFile.of(
                 importer,
                 chosen.table(),
                 chosen.choices(),
@@ -94,7 +96,7 @@ public class DirectImportService {
                 unitOfWork.now());
     }
 
-    private Imported start(FileRequest request, byte[] bytes, FileCheck check) throws UnreadableTableException {
+    private Imported start(FileRequest request, byte[] bytes, ImportFileCheck check) throws UnreadableTableException {
         Table table = check.file().table();
         String content = FileImportRepository.content(table);
         String id = unitOfWork.newId();
@@ -117,13 +119,13 @@ public class DirectImportService {
                 Optional.of(job));
     }
 
-    private static FileCheck unreadable(UnreadableTableException cause) {
-        FileCheck check = FileCheck.of(FieldFile.EMPTY, ImportOptions.NONE);
+    private static ImportFileCheck unreadable(UnreadableTableException cause) {
+        ImportFileCheck check = ImportFileCheck.of(MappedTable.EMPTY, ImportOptions.NONE);
         check.fault(cause.fault());
         return check;
     }
 
-    private static Imported refused(FileCheck check) {
+    private static Imported refused(ImportFileCheck check) {
         return new Imported(check, new SaveResult.NotStored(check.faults()), Optional.empty());
     }
 }

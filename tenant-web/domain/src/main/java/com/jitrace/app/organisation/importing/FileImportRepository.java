@@ -2,7 +2,7 @@ package com.jitrace.app.organisation.importing;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.table.ColumnChoices;
-import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTableException;
@@ -86,7 +86,7 @@ class FileImportRepository {
         String text = Sql.of("SELECT content FROM file_import WHERE id = ?", id)
                 .texts(session)
                 .getFirst();
-        return text.isEmpty() ? FieldFile.EMPTY.table() : Table.parse(text);
+        return text.isEmpty() ? MappedTable.EMPTY.table() : Table.parse(text);
     }
 
     void choose(String id, ColumnChoices choices) {

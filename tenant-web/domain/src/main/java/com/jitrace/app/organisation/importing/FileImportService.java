@@ -5,9 +5,9 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.ImportCorrections;
-import com.jitrace.app.table.NamedChoices;
+import com.jitrace.app.table.MappedTable;
+import com.jitrace.app.table.NamedColumnChoices;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.chain.merkle.Hash;
@@ -29,13 +29,13 @@ public class FileImportService {
     /** Says what to change in a file as it is read now. */
     @FunctionalInterface
     public interface Corrector {
-        ImportCorrections of(FieldFile file) throws UnreadableTableException;
+        ImportCorrections of(MappedTable file) throws UnreadableTableException;
     }
 
     private final UnitOfWork unitOfWork;
     private final ImporterRegistry importerRegistry;
     private final ImportJob importJob;
-    private final ColumnMemory memory;
+    private final RememberedColumnChoices rememberedColumnChoices;
     private final FileImportRepository fileImportRepository;
 
     @Inject
@@ -43,12 +43,12 @@ public class FileImportService {
             UnitOfWork unitOfWork,
             ImporterRegistry importerRegistry,
             ImportJob importJob,
-            ColumnMemory memory,
+            RememberedColumnChoices rememberedColumnChoices,
             FileImportRepository fileImportRepository) {
         this.unitOfWork = unitOfWork;
         this.importerRegistry = importerRegistry;
         this.importJob = importJob;
-        this.memory = memory;
+        this.rememberedColumnChoices = rememberedColumnChoices;
         this.fileImportRepository = fileImportRepository;
     }
 
@@ -58,22 +58,22 @@ public class FileImportService {
     }
 
     /** The same for a program's. */
-    public String upload(String kind, byte[] bytes, ImportOptions options, NamedChoices named)
+    public String upload(String kind, byte[] bytes, ImportOptions options, NamedColumnChoices named)
             throws UnreadableTableException {
         return upload(kind, bytes, options, Optional.of(named));
     }
 
-    private String upload(String kind, byte[] bytes, ImportOptions options, Optional<NamedChoices> named)
+    private String upload(String kind, byte[] bytes, ImportOptions options, Optional<NamedColumnChoices> named)
             throws UnreadableTableException {
         Importer importer = importerRegistry.of(kind);
-        try (TableSlot slot = TableSlot.forRequest()) {
+        try (ImportMemorySlot slot = ImportMemorySlot.forRequest()) {
             Table table = slot.admitting(importer.read(bytes, options));
             if (table.rows().isEmpty()) {
                 throw new UnreadableTableException("table.empty");
             }
-            ColumnMemory.ChosenTable chosen = named.isPresent()
-                    ? memory.forProgram(importer, options, table, named.get())
-                    : memory.forPerson(importer, options, table);
+            RememberedColumnChoices.ChosenTable chosen = named.isPresent()
+                    ? rememberedColumnChoices.forProgram(importer, options, table, named.get())
+                    : rememberedColumnChoices.forPerson(importer, options, table);
             String content = FileImportRepository.content(chosen.table());
             String id = unitOfWork.newId();
             return staged(files -> {
@@ -105,7 +105,7 @@ public class FileImportService {
                 .toList();
     }
 
-    public ImportResult look(String id, FileCheck.Window window) {
+    public ImportResult look(String id, ImportFileCheck.Window window) {
         return find(id).map(file -> file.stage() == StagedFile.Stage.OPEN ? preview(file, window) : receipt(file))
                 .orElseGet(ImportResult.Unknown::new);
     }
@@ -117,8 +117,8 @@ public class FileImportService {
      */
     public <T> Optional<T> checkAgain(String id, Function<ImportResult.Preview, T> report) {
         return find(id).map(file -> {
-            try (TableSlot slot = TableSlot.forRequest()) {
-                return report.apply(preview(file, FileCheck.Window.NONE, slot));
+            try (ImportMemorySlot slot = ImportMemorySlot.forRequest()) {
+                return report.apply(preview(file, ImportFileCheck.Window.NONE, slot));
             }
         });
     }
@@ -128,20 +128,20 @@ public class FileImportService {
         if (file.leftOut().isEmpty()) {
             return read.get();
         }
-        try (TableSlot slot = TableSlot.forRequest()) {
+        try (ImportMemorySlot slot = ImportMemorySlot.forRequest()) {
             return read.get();
         }
     }
 
-    private ImportResult.Preview preview(StagedFile file, FileCheck.Window window) {
-        try (TableSlot slot = TableSlot.forRequest()) {
+    private ImportResult.Preview preview(StagedFile file, ImportFileCheck.Window window) {
+        try (ImportMemorySlot slot = ImportMemorySlot.forRequest()) {
             return preview(file, window, slot);
         }
     }
 
-    private ImportResult.Preview preview(StagedFile file, FileCheck.Window window, TableSlot slot) {
+    private ImportResult.Preview preview(StagedFile file, ImportFileCheck.Window window, ImportMemorySlot slot) {
         Importer importer = importerRegistry.of(file.kind());
-        FileCheck check = CheckedFile.of(
+        ImportFileCheck check = CheckedImportFile.of(
                         importer,
                         table(file, slot),
                         file.choices(),
@@ -164,9 +164,9 @@ public class FileImportService {
             return;
         }
         Importer importer = importerRegistry.of(open.get().kind());
-        try (TableSlot slot = TableSlot.forRequest()) {
+        try (ImportMemorySlot slot = ImportMemorySlot.forRequest()) {
             Table table = table(open.get(), slot);
-            ImportCorrections corrections = changes.of(new FieldFile(
+            ImportCorrections corrections = changes.of(new MappedTable(
                     table,
                     importer.fields(table, open.get().options()),
                     open.get().choices()));
@@ -215,13 +215,13 @@ public class FileImportService {
 
     private ImportResult commit(StagedFile file, ImportOptions options, int rowsAtOnceMax) {
         Importer importer = importerRegistry.of(file.kind());
-        try (TableSlot slot = TableSlot.forRequest()) {
-            CheckedFile checked = CheckedFile.of(
+        try (ImportMemorySlot slot = ImportMemorySlot.forRequest()) {
+            CheckedImportFile checked = CheckedImportFile.of(
                     importer,
                     table(file, slot),
                     file.choices(),
                     file.options().and(options),
-                    FileCheck.Window.NONE,
+                    ImportFileCheck.Window.NONE,
                     Optional.empty(),
                     unitOfWork.now());
             Optional<FieldFault> refusal = checked.refusal(importer);
@@ -231,7 +231,7 @@ public class FileImportService {
                         .<ImportResult>map(other -> ImportResult.Receipt.repeated(other, files))
                         .orElseGet(() -> new ImportResult.Refused(refusal.get())));
             }
-            memory.remember(
+            rememberedColumnChoices.remember(
                     importer,
                     file.options(),
                     checked.check().file().table(),
@@ -244,7 +244,7 @@ public class FileImportService {
         }
     }
 
-    private Table table(StagedFile file, TableSlot slot) {
+    private Table table(StagedFile file, ImportMemorySlot slot) {
         return slot.holding(staged(files -> files.table(file.id())));
     }
 

@@ -38,7 +38,7 @@ public class ImportJob implements JobHandler {
         this.fileImportRepository = fileImportRepository;
     }
 
-    ImportResult.Receipt start(FileImportRepository files, String id, FileCheck check) {
+    ImportResult.Receipt start(FileImportRepository files, String id, ImportFileCheck check) {
         StagedFile file = files.lock(id);
         Importer importer = importerRegistry.of(file.kind());
         return files.committed(file, importer)
@@ -66,12 +66,12 @@ public class ImportJob implements JobHandler {
 
     @Override
     public JobResult run(JobRun run) {
-        try (TableSlot slot = TableSlot.forJob()) {
+        try (ImportMemorySlot slot = ImportMemorySlot.forJob()) {
             return run(run, slot);
         }
     }
 
-    private JobResult run(JobRun run, TableSlot slot) {
+    private JobResult run(JobRun run, ImportMemorySlot slot) {
         Importer importer = importerRegistry.of(run.kind());
         StagedFile file = unitOfWork.inTransaction(() -> fileOf(run, importer, fileImportRepository));
         Table table = slot.holding(unitOfWork.inTransaction(() -> fileImportRepository.table(file.id())));
@@ -79,12 +79,12 @@ public class ImportJob implements JobHandler {
         if (file.stage() == StagedFile.Stage.RECORDED || table.rows().isEmpty()) {
             return finished;
         }
-        CheckedFile checked = CheckedFile.of(
+        CheckedImportFile checked = CheckedImportFile.of(
                 importer,
                 table,
                 file.choices(),
                 file.options().and(new ImportOptions(run.parameters())),
-                FileCheck.Window.NONE,
+                ImportFileCheck.Window.NONE,
                 Optional.of(run),
                 unitOfWork.now());
         ImportResult outcome = checked.refusal(importer)

@@ -14,7 +14,7 @@ public sealed interface ImportResult {
      *
      * @param canLeaveOut whether its rows with faults can be skipped
      */
-    record Preview(StagedFile file, FileCheck check, boolean canLeaveOut) implements ImportResult {}
+    record Preview(StagedFile file, ImportFileCheck check, boolean canLeaveOut) implements ImportResult {}
 
     /**
      * The file is recorded, or its job is running.
@@ -25,7 +25,7 @@ public sealed interface ImportResult {
      */
     record Receipt(StagedFile file, boolean again, List<Integer> leftOut, List<PackFinding> findings)
             implements ImportResult {
-        static Receipt of(StagedFile file, FileCheck check) {
+        static Receipt of(StagedFile file, ImportFileCheck check) {
             return new Receipt(file, false, leftOut(file, check.file()::table), check.findings());
         }
 

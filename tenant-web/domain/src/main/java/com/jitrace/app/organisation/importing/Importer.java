@@ -2,12 +2,12 @@ package com.jitrace.app.organisation.importing;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.FieldFile;
-import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTableException;
+import com.jitrace.app.table.VoidedRowMark;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.util.List;
 import java.util.Optional;
@@ -37,11 +37,11 @@ public interface Importer {
 
     Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException;
 
-    List<FileField> fields(Table table, ImportOptions options) throws UnreadableTableException;
+    List<ImportField> fields(Table table, ImportOptions options) throws UnreadableTableException;
 
     /** What keeps a row from counting, if any of its cells says it. */
-    default Set<RowMark> marks(FieldFile file, ImportOptions options) {
-        return RowMark.OF_GOODS;
+    default Set<VoidedRowMark> marks(MappedTable file, ImportOptions options) {
+        return VoidedRowMark.OF_GOODS;
     }
 
     /** Whether a whole link can be a new identifier, so that it is another one than the serial in it. */
@@ -50,7 +50,7 @@ public interface Importer {
     }
 
     /** Reports each row's faults or effect, and stores nothing. The values of all columns are judged before, so a row may have a fault already. */
-    Writer check(FileCheck check) throws UnreadableTableException;
+    Writer check(ImportFileCheck check) throws UnreadableTableException;
 
     /** Whether a program may send a header without rows. */
     default boolean mayBeEmpty() {

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 final class StagedImportRun implements ImportRun {
     private final UnitOfWork unitOfWork;
     private final Importer importer;
-    private final CheckedFile checked;
+    private final CheckedImportFile checked;
     private final Optional<JobRun> job;
     private final String id;
     private final FileImportRepository fileImportRepository;
@@ -22,7 +22,7 @@ final class StagedImportRun implements ImportRun {
             UnitOfWork unitOfWork,
             Importer importer,
             String id,
-            CheckedFile checked,
+            CheckedImportFile checked,
             Optional<JobRun> job) {
         this.fileImportRepository = fileImportRepository;
         this.unitOfWork = unitOfWork;

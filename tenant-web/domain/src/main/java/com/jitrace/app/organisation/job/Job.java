@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.job;
 
-import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.background.Lease;
+import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.background.WorkLease;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.persistence.AttributeOverride;
@@ -67,12 +67,12 @@ public class Job {
     @Embedded
     @AttributeOverride(name = "holder", column = @Column(name = "lease_holder"))
     @AttributeOverride(name = "until", column = @Column(name = "lease_until"))
-    private Lease lease = new Lease();
+    private WorkLease lease = new WorkLease();
 
     @SuppressWarnings("NullAway.Init")
     protected Job() {}
 
-    Job(String id, SignedIn who, JobRequest order, long now) {
+    Job(String id, SignedInUser who, JobRequest order, long now) {
         this.id = id;
         this.kind = order.kind();
         this.subject = order.subject();
@@ -161,7 +161,7 @@ public class Job {
      */
     public record Result(String name, String type, long rows, long bytes, String sha256, boolean secret, long until) {}
 
-    public boolean isResultFor(SignedIn who) {
+    public boolean isResultFor(SignedInUser who) {
         return createdBy.equals(who.accountId())
                 || parameters().get(JobRequest.PERSONAL).isEmpty();
     }

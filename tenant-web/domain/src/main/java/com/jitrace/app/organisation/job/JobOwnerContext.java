@@ -2,7 +2,7 @@ package com.jitrace.app.organisation.job;
 
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.WorkOrigin;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -26,10 +26,10 @@ class JobOwnerContext {
     }
 
     /** Runs the work in a request context of the job's owner; false, without running it, when the organisation has no such account. */
-    boolean runAsOwner(OrganisationId organisation, Job job, Consumer<SignedIn> work) {
+    boolean runAsOwner(OrganisationId organisation, Job job, Consumer<SignedInUser> work) {
         boolean opened = requests.activate();
         try {
-            Optional<SignedIn> owner = accountService
+            Optional<SignedInUser> owner = accountService
                     .byId(job.createdBy())
                     .filter(who -> who.organisation().equals(organisation));
             owner.ifPresent(who -> {

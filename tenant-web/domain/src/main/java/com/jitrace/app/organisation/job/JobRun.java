@@ -1,6 +1,6 @@
 package com.jitrace.app.organisation.job;
 
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.nio.file.Path;
@@ -19,14 +19,14 @@ public final class JobRun {
     }
 
     private final Job job;
-    private final SignedIn who;
+    private final SignedInUser who;
     private final Path file;
     private final Clock clock;
     private final Ledger ledger;
     private final JobRepository jobRepository;
     private long writtenAt;
 
-    JobRun(JobRepository jobRepository, Job job, SignedIn who, Path file, Clock clock, Ledger ledger) {
+    JobRun(JobRepository jobRepository, Job job, SignedInUser who, Path file, Clock clock, Ledger ledger) {
         this.jobRepository = jobRepository;
         this.job = job;
         this.who = who;
@@ -45,7 +45,7 @@ public final class JobRun {
     }
 
     /** The user in whose name the job works. */
-    public SignedIn who() {
+    public SignedInUser who() {
         return who;
     }
 

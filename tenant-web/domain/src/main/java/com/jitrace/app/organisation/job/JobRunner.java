@@ -1,6 +1,6 @@
 package com.jitrace.app.organisation.job;
 
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -46,7 +46,7 @@ class JobRunner {
         }
     }
 
-    private void work(SignedIn who, Job job, BooleanSupplier stopping) {
+    private void work(SignedInUser who, Job job, BooleanSupplier stopping) {
         OrganisationId organisation = who.organisation();
         JobRun run = new JobRun(
                 jobRepository,

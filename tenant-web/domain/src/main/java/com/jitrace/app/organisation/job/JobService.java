@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -75,7 +75,7 @@ public class JobService {
     }
 
     /** The same in the name of a user of the organisation in whose database the session works; the caller has checked the permission. */
-    public Job startFor(SignedIn who, JobRequest order) {
+    public Job startFor(SignedInUser who, JobRequest order) {
         jobHandlerRegistry.of(order.kind());
         Job job = new Job(unitOfWork.newId(), who, order, unitOfWork.now());
         jobRepository.insert(job);
@@ -111,13 +111,13 @@ public class JobService {
     }
 
     /** Whether this user can cancel it. */
-    public static boolean isCancellableBy(Job job, SignedIn who) {
+    public static boolean isCancellableBy(Job job, SignedInUser who) {
         boolean owner = job.createdBy().equals(who.accountId()) && !who.has(Role.AUDITOR);
         return owner || who.has(Role.BRAND_ADMIN) || who.has(Role.OPERATOR);
     }
 
     public Cancelling cancel(String id) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         if (!ID.matcher(id).matches()) {
             return new NotFound();
         }

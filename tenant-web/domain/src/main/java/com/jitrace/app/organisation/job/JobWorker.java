@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.job;
 
 import com.jitrace.app.organisation.background.BackgroundWork;
-import com.jitrace.app.organisation.background.NextTurn;
+import com.jitrace.app.organisation.background.NextWorkTurn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.background.WorkTurn;
@@ -53,7 +53,7 @@ class JobWorker implements BackgroundWork, ScheduledTask {
     }
 
     @Override
-    public NextTurn takeTurn(WorkTurn turn) {
+    public NextWorkTurn takeTurn(WorkTurn turn) {
         OrganisationId organisation = turn.organisation();
         resumeOnce(organisation);
         jobStateRecorder.take(organisation).ifPresent(job -> {
@@ -61,7 +61,7 @@ class JobWorker implements BackgroundWork, ScheduledTask {
             workRunner.wake(kind(), organisation);
             runner.run(organisation, job, workRunner::isStopping);
         });
-        return NextTurn.WHEN_WOKEN;
+        return NextWorkTurn.WHEN_WOKEN;
     }
 
     /** It must come before the first job that this process takes, whose lease would otherwise count as left by the restart. */

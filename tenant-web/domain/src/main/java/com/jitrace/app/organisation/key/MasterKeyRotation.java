@@ -32,16 +32,20 @@ public class MasterKeyRotation {
     private final Keyring keyring;
     private final SecretSealer secretSealer;
     private final Clock clock;
-    private final KeyQueries keyQueries;
+    private final MasterKeyUsageQueries masterKeyUsageQueries;
 
     @Inject
     MasterKeyRotation(
-            Databases databases, Keyring keyring, SecretSealer secretSealer, Clock clock, KeyQueries keyQueries) {
+            Databases databases,
+            Keyring keyring,
+            SecretSealer secretSealer,
+            Clock clock,
+            MasterKeyUsageQueries masterKeyUsageQueries) {
         this.databases = databases;
         this.keyring = keyring;
         this.secretSealer = secretSealer;
         this.clock = clock;
-        this.keyQueries = keyQueries;
+        this.masterKeyUsageQueries = masterKeyUsageQueries;
     }
 
     /** Does nothing unless there is a file with the key's name and {@code .previous}. Throws {@link StartRefusedException} if it cannot finish. */
@@ -69,8 +73,8 @@ public class MasterKeyRotation {
 
     List<OrganisationId> organisationsWithKeys() {
         return Stream.concat(
-                        databases.readOnlyControl(keyQueries::organisations).stream(),
-                        databases.readOnlyControl(keyQueries::proposedBrands).stream())
+                        databases.readOnlyControl(masterKeyUsageQueries::organisations).stream(),
+                        databases.readOnlyControl(masterKeyUsageQueries::proposedBrands).stream())
                 .distinct()
                 .map(OrganisationId::new)
                 .toList();
@@ -85,12 +89,12 @@ public class MasterKeyRotation {
                 return true;
             });
         }
-        for (SealedColumn column : SealedColumn.ALL) {
+        for (EncryptedColumn column : EncryptedColumn.ALL) {
             Optional<String> reached = Optional.of("");
             while (reached.isPresent()) {
                 String after = reached.get();
                 reached = databases.inControlTransaction(
-                        () -> keyQueries.resealAfter(column, after, secretSealer, previous));
+                        () -> masterKeyUsageQueries.resealAfter(column, after, secretSealer, previous));
             }
         }
     }

@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.mail;
 
 import com.jitrace.app.organisation.background.BackgroundWork;
-import com.jitrace.app.organisation.background.NextTurn;
+import com.jitrace.app.organisation.background.NextWorkTurn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkTurn;
 import com.jitrace.app.organisation.key.SecretSealer;
@@ -58,9 +58,9 @@ public class MailWorker implements BackgroundWork {
     }
 
     @Override
-    public NextTurn takeTurn(WorkTurn turn) {
+    public NextWorkTurn takeTurn(WorkTurn turn) {
         round();
-        return NextTurn.WHEN_WOKEN;
+        return NextWorkTurn.WHEN_WOKEN;
     }
 
     /** Ends early when the mail server fails, because the next letter would wait for it in vain too. */
@@ -117,9 +117,9 @@ public class MailWorker implements BackgroundWork {
     }
 
     private Optional<MailFault> attempt(QueuedMail mail) {
-        OutgoingMessage message = null;
+        OutgoingMailMessage message = null;
         try {
-            message = new OutgoingMessage(mail, mail.letter(secretSealer), settings);
+            message = new OutgoingMailMessage(mail, mail.letter(secretSealer), settings);
             settings.transport().orElseThrow().send(message);
             return Optional.empty();
         } catch (MessagingException | IOException e) {

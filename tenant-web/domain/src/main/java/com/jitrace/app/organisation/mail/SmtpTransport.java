@@ -20,7 +20,7 @@ public final class SmtpTransport implements MailTransport {
     private final Properties properties;
     private final String user;
     private final String password;
-    private final Optional<MailTokens> tokens;
+    private final Optional<MailOAuthTokens> tokens;
 
     /**
      * @param server smtp://host[:port] or smtps://host[:port]
@@ -31,7 +31,7 @@ public final class SmtpTransport implements MailTransport {
     }
 
     /** @param tokens for XOAUTH2, in place of the password */
-    public SmtpTransport(URI server, String user, String password, Optional<MailTokens> tokens) {
+    public SmtpTransport(URI server, String user, String password, Optional<MailOAuthTokens> tokens) {
         this.properties = properties(server);
         this.user = user;
         this.password = password;
@@ -92,7 +92,7 @@ public final class SmtpTransport implements MailTransport {
             }
             transport.sendMessage(message, message.getAllRecipients());
         } catch (AuthenticationFailedException e) {
-            tokens.ifPresent(MailTokens::forget);
+            tokens.ifPresent(MailOAuthTokens::forget);
             throw e;
         }
     }

@@ -3,7 +3,7 @@ package com.jitrace.app.organisation.notification;
 import com.jitrace.app.organisation.account.OrganisationCloser;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.background.BackgroundWork;
-import com.jitrace.app.organisation.background.NextTurn;
+import com.jitrace.app.organisation.background.NextWorkTurn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkTurn;
 import com.jitrace.app.organisation.credential.FailedSignInRepository;
@@ -36,7 +36,7 @@ class AccountUpkeepWorker implements BackgroundWork {
     }
 
     @Override
-    public NextTurn takeTurn(WorkTurn turn) {
+    public NextWorkTurn takeTurn(WorkTurn turn) {
         long round = rounds.getAndIncrement();
         log.writeRefusals();
         if (round % FORGETTING_EACH_ROUNDS == 0) {
@@ -45,6 +45,6 @@ class AccountUpkeepWorker implements BackgroundWork {
         if (round % CLOSING_EACH_ROUNDS == 0) {
             organisationCloser.round();
         }
-        return NextTurn.WHEN_WOKEN;
+        return NextWorkTurn.WHEN_WOKEN;
     }
 }

@@ -1,8 +1,8 @@
 package com.jitrace.app.organisation.notification;
 
-import com.jitrace.app.organisation.account.Mailbox;
+import com.jitrace.app.organisation.account.AccountMailSettings;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.text.Texts;
 import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;
@@ -103,12 +103,13 @@ public class Notification {
                 .collect(Collectors.toSet());
     }
 
-    Mailbox.Topic topic() {
+    AccountMailSettings.Topic topic() {
         return switch (kind.split("\\.")[0]) {
-            case "approval" -> Mailbox.Topic.APPROVALS;
-            case "security" -> Mailbox.Topic.SECURITY;
-            case "job", "part", "print" -> kind.endsWith(".failed") ? Mailbox.Topic.ALERTS : Mailbox.Topic.WORK;
-            default -> Mailbox.Topic.ALERTS;
+            case "approval" -> AccountMailSettings.Topic.APPROVALS;
+            case "security" -> AccountMailSettings.Topic.SECURITY;
+            case "job", "part", "print" ->
+                kind.endsWith(".failed") ? AccountMailSettings.Topic.ALERTS : AccountMailSettings.Topic.WORK;
+            default -> AccountMailSettings.Topic.ALERTS;
         };
     }
 
@@ -123,10 +124,10 @@ public class Notification {
             return texts.say(
                     "notice.alert.raised",
                     texts.say("alert." + words[0] + ".title"),
-                    AlertRoute.inWords(words[words.length - 1], texts));
+                    DiversionRoute.inWords(words[words.length - 1], texts));
         }
         if (kind.equals("dispute-opened")) {
-            return texts.say("notice.dispute-opened", ItemNumbers.forPeople(argument, texts));
+            return texts.say("notice.dispute-opened", ItemNumberRange.forPeople(argument, texts));
         }
         String key = switch (kind) {
             case "refused" -> "subject." + words[0];

@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.notification;
 
+import com.jitrace.app.organisation.account.AccountMailSettings;
 import com.jitrace.app.organisation.account.AccountService;
-import com.jitrace.app.organisation.account.Mailbox;
 import com.jitrace.app.organisation.account.MailboxRepository;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.mail.MailContent;
@@ -71,9 +71,9 @@ public class NotificationMailTask implements ScheduledTask {
     }
 
     private void add(OrganisationId organisation, Notification one, String reader) {
-        Mailbox box = mailboxRepository.findOrNew(reader);
-        Mailbox.Pace pace = box.pace(one.topic());
-        box.recipient().filter(to -> pace != Mailbox.Pace.NEVER).ifPresent(to -> {
+        AccountMailSettings box = mailboxRepository.findOrNew(reader);
+        AccountMailSettings.Pace pace = box.pace(one.topic());
+        box.recipient().filter(to -> pace != AccountMailSettings.Pace.NEVER).ifPresent(to -> {
             Texts texts = Texts.in(to.language());
             MailContent letter = new MailContent(
                     to, one.topic().name(), one.link(), List.of(one.sentence(texts), texts.say("letter.why")));
@@ -81,7 +81,7 @@ public class NotificationMailTask implements ScheduledTask {
                     SecretTokens.sha256(reader + " " + one.id() + " " + one.toldAt()),
                     organisation.value(),
                     letter,
-                    pace == Mailbox.Pace.DAILY || one.kind().equals(Notification.DAILY_ALERT));
+                    pace == AccountMailSettings.Pace.DAILY || one.kind().equals(Notification.DAILY_ALERT));
         });
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.organisation.notification;
 
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -18,7 +18,7 @@ public class NotificationRepository {
         this.session = session;
     }
 
-    List<Notification> unseen(SignedIn who, long upTo) {
+    List<Notification> unseen(SignedInUser who, long upTo) {
         return session.createQuery(
                         "from Notification n where n.accountId = :account and n.seenAt = 0 and n.id <= :upTo order by n.id desc",
                         Notification.class)

@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.notification;
 
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -33,13 +33,13 @@ public class Notifications {
 
     /** The same among those with a smaller id. */
     public List<Notification> unseenBefore(long id) {
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         return databases.inTransaction(who.organisation(), () -> notificationRepository.unseen(who, id - 1));
     }
 
     /** Marks the signed-in user's notifications up to and including this id as seen; at most the newest 50 of them. */
     public void seen(long upTo) {
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         databases.inTransaction(who.organisation(), () -> {
             notificationRepository.unseen(who, upTo).forEach(notice -> notice.seen(clock.millis()));
             return true;

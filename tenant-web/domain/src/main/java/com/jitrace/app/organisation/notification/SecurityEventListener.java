@@ -37,7 +37,7 @@ class SecurityEventListener implements DomainEventListener {
     private final UnconfirmedAccessFinder unconfirmedAccessFinder;
     private final EventPublisher eventPublisher;
     private final SecurityEventRepository securityEventRepository;
-    private final NotificationQueries notificationQueries;
+    private final SignInHistoryQueries signInHistoryQueries;
 
     @Inject
     SecurityEventListener(
@@ -47,14 +47,14 @@ class SecurityEventListener implements DomainEventListener {
             UnconfirmedAccessFinder unconfirmedAccessFinder,
             EventPublisher eventPublisher,
             SecurityEventRepository securityEventRepository,
-            NotificationQueries notificationQueries) {
+            SignInHistoryQueries signInHistoryQueries) {
         this.databases = databases;
         this.accountService = accountService;
         this.notificationCreator = notificationCreator;
         this.unconfirmedAccessFinder = unconfirmedAccessFinder;
         this.eventPublisher = eventPublisher;
         this.securityEventRepository = securityEventRepository;
-        this.notificationQueries = notificationQueries;
+        this.signInHistoryQueries = signInHistoryQueries;
     }
 
     @Override
@@ -111,7 +111,7 @@ class SecurityEventListener implements DomainEventListener {
                     event,
                     new NewNotification("security.factor", entry.address(), "/console/factors.xhtml"));
         } else if (entry.kind() == SecurityEvent.Kind.SIGN_IN
-                && databases.inTransaction(organisation, () -> notificationQueries.isFromNewNet(entry))) {
+                && databases.inTransaction(organisation, () -> signInHistoryQueries.isFromNewNet(entry))) {
             notificationCreator.accounts(
                     organisation,
                     List.of(entry.accountId()),

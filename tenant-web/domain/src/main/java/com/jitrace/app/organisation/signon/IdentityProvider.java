@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param groups for each role, the group that gives it; for Google, domains and mail addresses
  */
 public record IdentityProvider(
-        ProviderKind kind,
+        IdentityProviderKind kind,
         String issuer,
         String clientId,
         String secret,
@@ -44,7 +44,7 @@ public record IdentityProvider(
 
     /** The names of groups may have commas and blanks, so only Google's setting is a list. */
     private List<String> members(String setting) {
-        return kind == ProviderKind.GOOGLE
+        return kind == IdentityProviderKind.GOOGLE
                 ? List.of(setting.toLowerCase(Locale.ROOT).split("[,;，\\s]+", -1))
                 : List.of(setting);
     }

@@ -16,7 +16,7 @@ class IdentityProviderRepository implements RestoredControlLinks {
 
     /** @param groupRoles lines like {@code ROLE=group} */
     record ProviderRow(
-            ProviderKind kind,
+            IdentityProviderKind kind,
             String issuer,
             String clientId,
             String sealedSecret,

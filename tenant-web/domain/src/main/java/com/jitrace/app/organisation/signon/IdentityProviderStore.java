@@ -2,8 +2,8 @@ package com.jitrace.app.organisation.signon;
 
 import com.jitrace.app.organisation.account.FederatedAccountService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.grantor.LastingAccess;
 import com.jitrace.app.organisation.key.SecretSealer;
@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /** The providers of organisations and the refresh tokens of their people, in the control database; secrets are encrypted. */
 @ApplicationScoped
 class IdentityProviderStore implements LastingAccess {
-    record Setup(IdentityProvider provider, Grantor grantor, long setAt) {}
+    record Setup(IdentityProvider provider, AccessGrantor grantor, long setAt) {}
 
     /** @param due whether the caller is the one to ask the provider now */
     record Standing(String refreshToken, long vouchedAt, boolean due) {}
@@ -65,7 +65,7 @@ class IdentityProviderStore implements LastingAccess {
                                 row.scopes(),
                                 row.groupClaim(),
                                 groups(row.groupRoles())),
-                        new Grantor(row.setBy(), row.generation(), ""),
+                        new AccessGrantor(row.setBy(), row.generation(), ""),
                         row.setAt()));
     }
 
@@ -84,7 +84,7 @@ class IdentityProviderStore implements LastingAccess {
     }
 
     @Override
-    public List<Grantor> grantors(OrganisationId organisation) {
+    public List<AccessGrantor> grantors(OrganisationId organisation) {
         return of(organisation).map(Setup::grantor).stream().toList();
     }
 
@@ -95,9 +95,9 @@ class IdentityProviderStore implements LastingAccess {
     }
 
     /** Also signs out all who came in by the settings before. */
-    void replace(SignedIn admin, Optional<IdentityProvider> next) {
+    void replace(SignedInUser admin, Optional<IdentityProvider> next) {
         String id = admin.organisationId();
-        Grantor grantor = grantorQueries.required(admin);
+        AccessGrantor grantor = grantorQueries.required(admin);
         databases.inControlTransaction(() -> {
             identityProviderRepository.delete(id);
             next.ifPresent(provider -> identityProviderRepository.insert(

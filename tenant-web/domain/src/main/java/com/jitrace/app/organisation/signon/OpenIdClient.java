@@ -49,11 +49,11 @@ final class OpenIdClient {
     private static final Set<JWSAlgorithm> SIGNATURES =
             Set.of(JWSAlgorithm.RS256, JWSAlgorithm.PS256, JWSAlgorithm.ES256);
 
-    private final ProviderCalls calls;
+    private final IdentityProviderCalls calls;
     private final IdentityProvider provider;
     private final OIDCProviderMetadata metadata;
 
-    OpenIdClient(ProviderCalls calls, IdentityProvider provider) throws IdentityProviderException {
+    OpenIdClient(IdentityProviderCalls calls, IdentityProvider provider) throws IdentityProviderException {
         this.calls = calls;
         this.provider = provider;
         try {
@@ -187,7 +187,7 @@ final class OpenIdClient {
     /** Google also names itself without the scheme. */
     private IDTokenValidator validator(JWT token, String keys) throws java.text.ParseException {
         String host = provider.issuer().replaceFirst("^https?://", "");
-        boolean byHost = provider.kind() == ProviderKind.GOOGLE
+        boolean byHost = provider.kind() == IdentityProviderKind.GOOGLE
                 && host.equals(token.getJWTClaimsSet().getIssuer());
         return new IDTokenValidator(
                 byHost ? new Issuer(host) : metadata.getIssuer(),

@@ -27,13 +27,13 @@ class OpenIdClientFactory {
 
     private final Semaphore signIns = new Semaphore(SERVER_CALLS_MAX);
     private final Semaphore renewals = new Semaphore(SERVER_CALLS_MAX);
-    private final Cache<Use, ProviderCalls> calls =
+    private final Cache<Use, IdentityProviderCalls> calls =
             Caffeine.newBuilder().expireAfterAccess(UNUSED_KEPT).build();
-    private final SignOnSettings settings;
+    private final AllowedIdentityProviders settings;
     private final Clock clock;
 
     @Inject
-    OpenIdClientFactory(SignOnSettings settings, Clock clock) {
+    OpenIdClientFactory(AllowedIdentityProviders settings, Clock clock) {
         this.settings = settings;
         this.clock = clock;
     }
@@ -43,7 +43,8 @@ class OpenIdClientFactory {
         return new OpenIdClient(
                 calls.get(
                         new Use(organisation, purpose),
-                        use -> new ProviderCalls(settings, purpose == Purpose.SIGN_IN ? signIns : renewals, clock)),
+                        use -> new IdentityProviderCalls(
+                                settings, purpose == Purpose.SIGN_IN ? signIns : renewals, clock)),
                 provider);
     }
 
@@ -51,7 +52,7 @@ class OpenIdClientFactory {
     void check(OrganisationId organisation, IdentityProvider provider) throws IdentityProviderException {
         for (Purpose purpose : Purpose.values()) {
             Optional.ofNullable(calls.getIfPresent(new Use(organisation, purpose)))
-                    .ifPresent(ProviderCalls::forgetDocuments);
+                    .ifPresent(IdentityProviderCalls::forgetDocuments);
         }
         of(organisation, Purpose.SIGN_IN, provider);
     }

@@ -22,7 +22,7 @@ record PersonClaims(IdentityProvider provider, Map<String, Object> claims) {
 
     /** Empty when the provider did not say. */
     Optional<List<String>> groups() {
-        if (provider.kind() == ProviderKind.GOOGLE) {
+        if (provider.kind() == IdentityProviderKind.GOOGLE) {
             return text("email").map(this::ofGoogle);
         }
         return claims.get(provider.groupClaim()) instanceof List<?> several

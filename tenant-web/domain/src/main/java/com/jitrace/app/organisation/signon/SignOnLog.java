@@ -2,7 +2,7 @@ package com.jitrace.app.organisation.signon;
 
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.notification.AccessWarning;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -28,7 +28,7 @@ class SignOnLog {
         this.clock = clock;
     }
 
-    void signedIn(SignedIn who, IdentityProvider provider) {
+    void signedIn(SignedInUser who, IdentityProvider provider) {
         log.record(who, SecurityEvent.Kind.SIGN_IN, provider.issuer());
     }
 

@@ -3,7 +3,7 @@ package com.jitrace.app.organisation.signon;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.organisation.account.FederatedAccountService;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.signon.IdentityProviderException.Reason;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -63,7 +63,7 @@ public class SignOnService {
     }
 
     /** The person who came back with this state and code. */
-    public SignedIn finish(OrganisationId organisation, String attempt, String state, String code)
+    public SignedInUser finish(OrganisationId organisation, String attempt, String state, String code)
             throws IdentityProviderException {
         URI back = openIdClientFactory.back(organisation);
         if (!isOwnAttempt(back, attempt, state)) {
@@ -74,7 +74,7 @@ public class SignOnService {
         }
         IdentityProviderStore.Setup setup = setup(organisation);
         try {
-            SignedIn who = admit(
+            SignedInUser who = admit(
                     organisation,
                     setup,
                     openIdClientFactory
@@ -100,7 +100,7 @@ public class SignOnService {
     }
 
     /** Whether the person may go on with these roles; asked before each request. */
-    public boolean stillBelongs(SignedIn who) {
+    public boolean stillBelongs(SignedInUser who) {
         synchronized (turns.get(who.accountId(), id -> new Object())) {
             return identityProviderStore
                     .standing(who.accountId(), ASKED_EACH)
@@ -109,10 +109,10 @@ public class SignOnService {
         }
     }
 
-    private boolean askAgain(SignedIn who, IdentityProviderStore.Standing standing) {
+    private boolean askAgain(SignedInUser who, IdentityProviderStore.Standing standing) {
         try {
             IdentityProviderStore.Setup setup = setup(who.organisation());
-            SignedIn now = admit(
+            SignedInUser now = admit(
                     who.organisation(),
                     setup,
                     openIdClientFactory
@@ -138,9 +138,10 @@ public class SignOnService {
         return clock.millis() - standing.vouchedAt() < VOUCHED_FOR.toMillis();
     }
 
-    private SignedIn admit(OrganisationId organisation, IdentityProviderStore.Setup setup, OpenIdClient.Vouched vouched)
+    private SignedInUser admit(
+            OrganisationId organisation, IdentityProviderStore.Setup setup, OpenIdClient.Vouched vouched)
             throws IdentityProviderException {
-        SignedIn who = federatedAccountService
+        SignedInUser who = federatedAccountService
                 .admit(organisation, vouched.person(), setup.grantor().accountId(), setup.setAt())
                 .orElseThrow(() -> new IdentityProviderException(Reason.NO_ACCESS));
         identityProviderStore.vouched(who.accountId(), vouched.refreshToken());

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -50,7 +50,7 @@ public class SignOnSettingsService {
 
     /** Returns the key of a text when it is refused. An empty secret keeps the stored one, but never for another issuer. */
     public Optional<String> connect(IdentityProvider typed) {
-        SignedIn admin = teamService.leader();
+        SignedInUser admin = teamService.leader();
         RequestOrigin.requireRecentFactor();
         IdentityProvider provider = identityProviderStore
                 .of(admin.organisation())
@@ -73,7 +73,7 @@ public class SignOnSettingsService {
     }
 
     public void disconnect() {
-        SignedIn admin = teamService.leader();
+        SignedInUser admin = teamService.leader();
         RequestOrigin.requireRecentFactor();
         identityProviderStore.replace(admin, Optional.empty());
         log.record(admin, SecurityEvent.Kind.PROVIDER_REMOVED, "");

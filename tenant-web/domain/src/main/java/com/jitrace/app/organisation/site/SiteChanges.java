@@ -1,6 +1,6 @@
 package com.jitrace.app.organisation.site;
 
-import com.jitrace.app.geo.TypedPlace;
+import com.jitrace.app.geo.UnresolvedPlaceInput;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.PartnerEntry;
 import com.jitrace.app.table.FieldFault;
@@ -33,7 +33,7 @@ final class SiteChanges {
     private final Map<String, Set<String>> idsByKey = new HashMap<>();
     private final Map<String, Site> byGln = new HashMap<>();
     private final Map<String, Site> byId = new HashMap<>();
-    private final Map<TypedPlace, Optional<Place>> places = new HashMap<>();
+    private final Map<UnresolvedPlaceInput, Optional<Place>> places = new HashMap<>();
     private final Map<String, Integer> lines = new LinkedHashMap<>();
     private final List<Site> changed = new ArrayList<>();
     private final List<FieldFault> faults = new ArrayList<>();
@@ -170,7 +170,7 @@ final class SiteChanges {
 
     private FieldFault placeFault(SiteForm form) {
         String typed = (form.region() + " " + form.city() + " " + form.country()).strip();
-        TypedPlace place = form.place();
+        UnresolvedPlaceInput place = form.place();
         return faults.size() >= FAULTS_WITH_CHOICES_MAX || place.choices().isEmpty()
                 ? FieldFault.of("region", "sites.region-bad", typed, "")
                 : FieldFault.of(

@@ -2,7 +2,7 @@ package com.jitrace.app.organisation.site;
 
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Countries;
-import com.jitrace.app.geo.TypedPlace;
+import com.jitrace.app.geo.UnresolvedPlaceInput;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.SpellingNormaliser;
 import java.util.ArrayList;
@@ -64,13 +64,15 @@ public record SiteForm(
         return text.replaceAll("\\p{Cc}+", " ").strip();
     }
 
-    TypedPlace place() {
+    UnresolvedPlaceInput place() {
         // an online shop serves a country, so its "CA" is no state
         boolean wholeCountry = country.isBlank()
                 && city.isEmpty()
                 && Countries.known(region)
                 && knownKind().equals(Optional.of(Site.Kind.ONLINE_SHOP));
-        return wholeCountry ? new TypedPlace("", "", region) : new TypedPlace(region, city, country);
+        return wholeCountry
+                ? new UnresolvedPlaceInput("", "", region)
+                : new UnresolvedPlaceInput(region, city, country);
     }
 
     Optional<Site.Kind> knownKind() {

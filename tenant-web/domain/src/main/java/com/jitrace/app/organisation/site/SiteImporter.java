@@ -2,19 +2,19 @@ package com.jitrace.app.organisation.site;
 
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.importing.Importer;
-import com.jitrace.app.organisation.importing.RowChange;
 import com.jitrace.app.table.ColumnHeader;
-import com.jitrace.app.table.FieldFile;
-import com.jitrace.app.table.FieldFile.FieldRow;
-import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.ImportTableLimits;
+import com.jitrace.app.table.MappedTable;
+import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTableException;
+import com.jitrace.app.table.VoidedRowMark;
 import com.jitrace.app.text.BilingualText;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -30,22 +30,22 @@ public class SiteImporter implements Importer {
     public static final String KIND = "sites";
     static final int ROWS_MAX = 5_000;
     private static final String STATE = "site-state";
-    private static final Predicate<String> CLOSED = FileField.titled("sites.is-closed");
-    private static final Predicate<String> OF_BRAND = FileField.titled("sites.by-brand");
+    private static final Predicate<String> CLOSED = ImportField.titled("sites.is-closed");
+    private static final Predicate<String> OF_BRAND = ImportField.titled("sites.by-brand");
 
-    private static final List<FileField> FIELDS = List.of(
-            FileField.of("name", ColumnHeader.NAME, ColumnHeader.SITE)
+    private static final List<ImportField> FIELDS = List.of(
+            ImportField.of("name", ColumnHeader.NAME, ColumnHeader.SITE)
                     .exportedAs("sites.site")
                     .required(),
-            FileField.of("kind", ColumnHeader.TYPE),
-            FileField.of("country", ColumnHeader.COUNTRY),
-            FileField.of("region", ColumnHeader.REGION),
-            FileField.of("city", ColumnHeader.CITY),
-            FileField.of("address", ColumnHeader.ADDRESS).firstWith(cell -> !cell.isEmpty()),
-            FileField.of("gln", ColumnHeader.GLN),
-            FileField.of("link", ColumnHeader.LINK, ColumnHeader.WEBSITE),
-            FileField.of("partner", ColumnHeader.PARTNER, ColumnHeader.DISTRIBUTOR),
-            FileField.of(STATE));
+            ImportField.of("kind", ColumnHeader.TYPE),
+            ImportField.of("country", ColumnHeader.COUNTRY),
+            ImportField.of("region", ColumnHeader.REGION),
+            ImportField.of("city", ColumnHeader.CITY),
+            ImportField.of("address", ColumnHeader.ADDRESS).firstWith(cell -> !cell.isEmpty()),
+            ImportField.of("gln", ColumnHeader.GLN),
+            ImportField.of("link", ColumnHeader.LINK, ColumnHeader.WEBSITE),
+            ImportField.of("partner", ColumnHeader.PARTNER, ColumnHeader.DISTRIBUTOR),
+            ImportField.of(STATE));
 
     private final SiteService siteService;
 
@@ -66,21 +66,21 @@ public class SiteImporter implements Importer {
 
     @Override
     public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
-        return TableKind.of(ROWS_MAX, FIELDS).read(bytes);
+        return ImportTableLimits.of(ROWS_MAX, FIELDS).read(bytes);
     }
 
     @Override
-    public List<FileField> fields(Table table, ImportOptions options) {
+    public List<ImportField> fields(Table table, ImportOptions options) {
         return FIELDS;
     }
 
     @Override
-    public Set<RowMark> marks(FieldFile file, ImportOptions options) {
-        return RowMark.OF_DESCRIPTIONS;
+    public Set<VoidedRowMark> marks(MappedTable file, ImportOptions options) {
+        return VoidedRowMark.OF_DESCRIPTIONS;
     }
 
     @Override
-    public Writer check(FileCheck check) {
+    public Writer check(ImportFileCheck check) {
         List<FieldRow> rows =
                 check.wholeRows().stream().filter(row -> !skips(check, row)).toList();
         SiteChanges draft = siteService.draft();
@@ -95,10 +95,10 @@ public class SiteImporter implements Importer {
     }
 
     /** The console's export also has closed sites, which a row would open again, and those that only a brand can change. */
-    private static boolean skips(FileCheck check, FieldRow row) {
+    private static boolean skips(ImportFileCheck check, FieldRow row) {
         boolean skips = CLOSED.test(row.text(STATE)) || OF_BRAND.test(row.text("partner"));
         if (skips) {
-            check.row(row.line(), RowChange.RowEffect.SKIP, () -> RowChange.of(row.text("name")));
+            check.row(row.line(), ImportRowChange.RowEffect.SKIP, () -> ImportRowChange.of(row.text("name")));
         }
         return skips;
     }
@@ -116,12 +116,12 @@ public class SiteImporter implements Importer {
                 row.text("country"));
     }
 
-    private static RowChange describe(SiteChanges.SiteChange change, SiteChanges draft) {
+    private static ImportRowChange describe(SiteChanges.SiteChange change, SiteChanges draft) {
         Optional<Site> before = change.before();
         Site after = change.after();
-        RowChange described = RowChange.of(after.name())
-                .with("kind", before.map(SiteImporter::kindOf).orElse(RowChange.NO_VALUE), kindOf(after))
-                .with("region", before.map(SiteImporter::regionOf).orElse(RowChange.NO_VALUE), regionOf(after))
+        ImportRowChange described = ImportRowChange.of(after.name())
+                .with("kind", before.map(SiteImporter::kindOf).orElse(ImportRowChange.NO_VALUE), kindOf(after))
+                .with("region", before.map(SiteImporter::regionOf).orElse(ImportRowChange.NO_VALUE), regionOf(after))
                 .withAll(
                         before.map(site -> texts(site, draft)).orElse(Map.of("name", after.name())),
                         texts(after, draft));

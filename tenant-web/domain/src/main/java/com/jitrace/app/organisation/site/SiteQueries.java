@@ -1,6 +1,6 @@
 package com.jitrace.app.organisation.site;
 
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.partner.PartnershipService;
@@ -102,7 +102,7 @@ public class SiteQueries {
     }
 
     /** The open site at which this person works. */
-    public Optional<Site> of(SignedIn who) {
+    public Optional<Site> of(SignedInUser who) {
         return databases
                 .inTransaction(who.organisation(), () -> siteRepository.siteIdOf(who.accountId()))
                 .flatMap(id -> open(who.organisation(), id));

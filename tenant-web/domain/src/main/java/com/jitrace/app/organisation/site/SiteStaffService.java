@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -63,7 +63,7 @@ public class SiteStaffService {
      * @param site its id or GLN; "" takes the person from his or her site
      */
     public boolean assign(String account, String site) {
-        SignedIn admin = teamService.leader();
+        SignedInUser admin = teamService.leader();
         Optional<TeamService.Member> member =
                 active().stream().filter(one -> one.id().equals(account)).findFirst();
         Optional<Site> found = siteQueries.open(admin.organisation(), site);

@@ -61,7 +61,7 @@ public final class DatabaseDeadline implements AutoCloseable {
     }
 
     /** Its exception is unchecked, because Hibernate would write two lines to the log for each scan. */
-    Connection borrow(int server, ServerPool pool) {
+    Connection borrow(int server, DatabaseServerPool pool) {
         if (hasFailed(server)) {
             throw new NoConnectionException("database server " + server + " has just failed").unchecked();
         }

@@ -18,7 +18,7 @@ public record DatabaseServers(Map<Integer, AdministratorLogin> logins) {
 
     /** Whether the server's pool gives a connection that works. A frozen server can keep the caller waiting for minutes. */
     public static boolean answers(int server) {
-        try (Connection connection = ServerPool.lookUp(server).getConnection()) {
+        try (Connection connection = DatabaseServerPool.lookUp(server).getConnection()) {
             return connection.isValid(ANSWER_SECONDS_MAX);
         } catch (SQLException noConnection) {
             return false;

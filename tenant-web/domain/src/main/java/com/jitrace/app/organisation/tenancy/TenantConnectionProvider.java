@@ -29,12 +29,12 @@ public final class TenantConnectionProvider implements MultiTenantConnectionProv
     private static final AtomicInteger LENT = new AtomicInteger();
 
     /** Cached, because a look-up takes as long as a query. */
-    private final transient Map<Integer, ServerPool> pools = new ConcurrentHashMap<>();
+    private final transient Map<Integer, DatabaseServerPool> pools = new ConcurrentHashMap<>();
 
     private final transient IntFunction<DataSource> lookUp;
 
     public TenantConnectionProvider() {
-        this(ServerPool::lookUp);
+        this(DatabaseServerPool::lookUp);
     }
 
     /** For environments without JNDI: the function gives the pool for a server's number. */
@@ -117,7 +117,8 @@ public final class TenantConnectionProvider implements MultiTenantConnectionProv
     }
 
     private Connection borrow(int server) throws SQLException {
-        ServerPool pool = pools.computeIfAbsent(server, number -> new ServerPool(number, lookUp.apply(number)));
+        DatabaseServerPool pool =
+                pools.computeIfAbsent(server, number -> new DatabaseServerPool(number, lookUp.apply(number)));
         Optional<DatabaseDeadline> deadline = DatabaseDeadline.current();
         return deadline.isPresent() ? deadline.get().borrow(server, pool) : pool.borrow();
     }

@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.upkeep;
 
 import com.jitrace.app.organisation.background.BackgroundWork;
-import com.jitrace.app.organisation.background.NextTurn;
+import com.jitrace.app.organisation.background.NextWorkTurn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.background.WorkTurn;
@@ -47,7 +47,7 @@ public class DueOrganisationWorker implements BackgroundWork {
     }
 
     @Override
-    public NextTurn takeTurn(WorkTurn turn) {
+    public NextWorkTurn takeTurn(WorkTurn turn) {
         if (!resumed) {
             activity.resumeAfterStart();
             resumed = true;
@@ -55,7 +55,7 @@ public class DueOrganisationWorker implements BackgroundWork {
         databaseUpgrader.announceIfOlder();
         wakeSome();
         controlDatabaseSweeper.sweepIfDue();
-        return NextTurn.WHEN_WOKEN;
+        return NextWorkTurn.WHEN_WOKEN;
     }
 
     /** Returns those that it woke. It passes over those that still wait, so that one brand's many partners do not hide the others. */

@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.upkeep;
 
 import com.jitrace.app.organisation.background.BackgroundWork;
-import com.jitrace.app.organisation.background.NextTurn;
+import com.jitrace.app.organisation.background.NextWorkTurn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkTurn;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -46,13 +46,13 @@ class ScheduledTaskWorker implements BackgroundWork {
     }
 
     @Override
-    public NextTurn takeTurn(WorkTurn turn) {
+    public NextWorkTurn takeTurn(WorkTurn turn) {
         dueOrganisationWorker.markOf(turn.organisation()).ifPresent(mark -> {
             long now = clock.millis();
             activity.looked(mark, now, databases.withoutCountingAsUse(() -> tryToLook(turn, mark, now)));
             dueOrganisationWorker.looked(mark);
         });
-        return NextTurn.WHEN_WOKEN;
+        return NextWorkTurn.WHEN_WOKEN;
     }
 
     private long tryToLook(WorkTurn turn, OrganisationActivity.Mark mark, long now) {

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.passport.format.PassportChange;
 import com.jitrace.app.passport.subject.PassportGranularity;
 import com.jitrace.app.passport.subject.PassportSubject;
-import com.jitrace.app.passport.version.VersionCommitter;
+import com.jitrace.app.passport.version.PassportVersionCommitter;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.table.FieldFault;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param authorisations a partner's, as far as they are in force
  */
 public record PassportAuthor(
-        VersionCommitter.Publisher publisher,
+        PassportVersionCommitter.Publisher publisher,
         List<DeclaredPassport> types,
         Optional<PassportPermit> permit,
         List<CertifiedAuthorisation> authorisations) {

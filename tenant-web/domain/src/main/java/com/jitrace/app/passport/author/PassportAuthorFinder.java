@@ -3,14 +3,14 @@ package com.jitrace.app.passport.author;
 import com.jitrace.app.extension.DeclaredPassportCache;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.subject.PassportSubject;
-import com.jitrace.app.passport.version.VersionCommitter;
+import com.jitrace.app.passport.version.PassportVersionCommitter;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -78,11 +78,11 @@ public class PassportAuthorFinder {
 
     private Optional<PassportAuthor> of(Party party) {
         OrganisationId brand = party.tenant();
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         if (brand.equals(who.organisation())) {
             return who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER)
                     ? Optional.of(new PassportAuthor(
-                            new VersionCommitter.Publisher(brand, party.id(), who.organisationName(), ""),
+                            new PassportVersionCommitter.Publisher(brand, party.id(), who.organisationName(), ""),
                             declaredPassportCache.ofBrand(brand),
                             Optional.empty(),
                             List.of()))
@@ -93,7 +93,7 @@ public class PassportAuthorFinder {
                 .findFirst()
                 .filter(permit -> !organisationDirectory.hasEnded(brand))
                 .map(permit -> new PassportAuthor(
-                        new VersionCommitter.Publisher(
+                        new PassportVersionCommitter.Publisher(
                                 brand,
                                 organisationDirectory.brandParty(brand),
                                 organisationDirectory.find(brand).orElseThrow().name(),

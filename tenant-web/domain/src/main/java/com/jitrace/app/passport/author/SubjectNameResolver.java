@@ -2,13 +2,13 @@ package com.jitrace.app.passport.author;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.subject.PassportSubjectFinder;
 import com.jitrace.app.passport.subject.ProductIdentifier;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -97,7 +97,7 @@ class SubjectNameResolver {
         return subjects(author, texts, text -> {
             TypedSerial typed = TypedSerial.of(text);
             Stream<String> printed = Stream.of(text, typed.serial())
-                    .filter(one -> !LabelText.code(one).equals(Optional.ofNullable(adopted.get(one))))
+                    .filter(one -> !ScannedLabelText.code(one).equals(Optional.ofNullable(adopted.get(one))))
                     .flatMap(one -> Stream.ofNullable(adopted.get(one)))
                     .map(Code::value);
             return Stream.concat(
@@ -122,7 +122,7 @@ class SubjectNameResolver {
                         .filter(item -> author.isBrand()
                                 || readModelQueries.concerns(
                                         item.ref(),
-                                        new Run.Span(item.itemIndex(), item.itemIndex()),
+                                        new ItemStateRun.Span(item.itemIndex(), item.itemIndex()),
                                         author.publisher().partner()))
                         .toList());
         return Stream.concat(recorded.stream(), described.stream())

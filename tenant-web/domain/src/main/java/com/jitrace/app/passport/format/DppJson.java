@@ -94,8 +94,8 @@ public record DppJson(Passport passport, BaseUrl base) {
                 .findFirst();
     }
 
-    private DataElement.Members content() {
-        DataElement.Members content = DataElement.Members.of(passport);
+    private PassportDataElement.Members content() {
+        PassportDataElement.Members content = PassportDataElement.Members.of(passport);
         content.byId()
                 .keySet()
                 .removeIf(name -> ENVELOPE.contains(name) || name.equals(OPERATOR) || name.equals(FACILITY));

@@ -2,21 +2,21 @@ package com.jitrace.app.passport.format;
 
 import com.jitrace.app.extension.DeclaredPassport;
 import com.jitrace.app.goods.catalogue.Gtin;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.passport.subject.ProductIdentifier;
 import com.jitrace.app.passport.version.PassportVersionRepository;
 import com.jitrace.app.table.ColumnHeader;
-import com.jitrace.app.table.FieldFile;
-import com.jitrace.app.table.FieldFile.FieldRow;
-import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.ImportTableLimits;
+import com.jitrace.app.table.MappedTable;
+import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.text.SpellingNormaliser;
-import com.jitrace.app.text.WrittenYesNo;
+import com.jitrace.app.text.YesNoParser;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,7 +55,7 @@ public final class PassportFile {
     /** @param subject replaces that of a document; or "" */
     public static Table read(DeclaredPassport declared, byte[] bytes, String subject) throws UnreadableTableException {
         if (!isDocument(bytes)) {
-            return TableKind.of(ROWS_MAX, fields(declared)).read(bytes);
+            return ImportTableLimits.of(ROWS_MAX, fields(declared)).read(bytes);
         }
         if (bytes.length > DOCUMENT_BYTES_MAX) {
             throw new UnreadableTableException("table.too-large", DOCUMENT_BYTES_MAX >> 20, 1);
@@ -71,7 +71,9 @@ public final class PassportFile {
                 List.copyOf(cells.keySet()),
                 List.of(List.copyOf(cells.values())),
                 List.of(2),
-                unused.stream().map(place -> Sentence.of(UNUSED, place)).toList());
+                unused.stream()
+                        .map(place -> LocalisableMessage.of(UNUSED, place))
+                        .toList());
     }
 
     private static String headerOf(String id) {
@@ -85,7 +87,7 @@ public final class PassportFile {
                 .collect(Collectors.joining(",", "gtin,lot,code,", "\r\n"));
     }
 
-    public static List<FileField> fields(DeclaredPassport declared) {
+    public static List<ImportField> fields(DeclaredPassport declared) {
         Map<String, String> ids = new HashMap<>();
         for (Language language : Language.CONSOLE) {
             declared.type()
@@ -100,35 +102,35 @@ public final class PassportFile {
                 idsByHeader.computeIfAbsent(header, one -> ids.getOrDefault(SpellingNormaliser.fold(one), ""));
         return Stream.concat(
                         declared.type().fields().stream()
-                                .map(field -> FileField.of(
+                                .map(field -> ImportField.of(
                                         field.id(),
                                         BilingualText.by(language ->
                                                 declared.worded(field).label(language.locale())),
                                         List.of(header -> idOf.apply(header).equals(field.id())))),
                         Stream.of(
-                                FileField.of(GTIN, BilingualText.of("table.field.gtin"), List.of(ColumnHeader.GTIN))
+                                ImportField.of(GTIN, BilingualText.of("table.field.gtin"), List.of(ColumnHeader.GTIN))
                                         .exportedAs("table.field.gtin"),
-                                FileField.of(LOT, BilingualText.of("table.field.lot"), List.of(ColumnHeader.LOT)),
-                                FileField.of(
+                                ImportField.of(LOT, BilingualText.of("table.field.lot"), List.of(ColumnHeader.LOT)),
+                                ImportField.of(
                                         CODE,
                                         BilingualText.of("table.field.code"),
                                         List.of(
                                                 ColumnHeader.CODE,
-                                                FileField.spelled("link").or(FileField.spelled("digital link")),
+                                                ImportField.spelled("link").or(ImportField.spelled("digital link")),
                                                 ColumnHeader.SERIAL,
                                                 ColumnHeader.OTHER_CODE)),
-                                FileField.of(
+                                ImportField.of(
                                         SUBJECT, BilingualText.of("table.field.subject"), List.of(SUBJECT::equals)),
-                                FileField.of(
+                                ImportField.of(
                                         ARCHIVED, BilingualText.of("table.field.archived"), List.of(ARCHIVED::equals))))
                 .toList();
     }
 
-    public static boolean hasValues(FieldFile file) {
+    public static boolean hasValues(MappedTable file) {
         return !OWN_FIELDS.containsAll(file.columns().keySet());
     }
 
-    public static boolean hasCodes(FieldFile file) {
+    public static boolean hasCodes(MappedTable file) {
         return file.has(CODE) || file.has(PassportVersionRepository.SERIAL_FIELD);
     }
 
@@ -149,7 +151,7 @@ public final class PassportFile {
 
     /** What is no code counts as a serial. Cells that name nothing stay readable for the refusal, and cannot be taken for another subject. */
     public static String subjectOf(String gtin, String lot, String code) {
-        if (!code.isEmpty() && LabelText.code(code).isEmpty()) {
+        if (!code.isEmpty() && ScannedLabelText.code(code).isEmpty()) {
             return (gtin.isEmpty()
                             ? ""
                             : "(01)" + Gtin.read(gtin).map(Gtin::value).orElse(gtin)) + "(21)" + code;
@@ -163,6 +165,6 @@ public final class PassportFile {
     public static PassportChange changeOf(FieldRow row) {
         Map<String, String> values = row.values();
         values.keySet().removeAll(OWN_FIELDS);
-        return new PassportChange(row.line(), "", values, WrittenYesNo.read(row.text(ARCHIVED)));
+        return new PassportChange(row.line(), "", values, YesNoParser.read(row.text(ARCHIVED)));
     }
 }

@@ -5,8 +5,8 @@ import com.jitrace.app.extension.DeclaredPassportCache;
 import com.jitrace.app.extension.PackCaller;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.json.JsonFactory;
-import com.jitrace.app.passport.version.FieldDefinition;
 import com.jitrace.app.passport.version.Passport;
+import com.jitrace.app.passport.version.PassportFieldDefinition;
 import com.jitrace.app.passport.version.PassportVersion;
 import com.jitrace.spi.DocumentValue;
 import com.jitrace.spi.PassportView;
@@ -94,11 +94,11 @@ public class PassportFormatWriter {
     }
 
     private static JsonValue leaf(DocumentValue value) {
-        FieldDefinition.DataType type = switch (value.kind()) {
-            case TEXT -> FieldDefinition.DataType.STRING;
-            case NUMBER -> FieldDefinition.DataType.DECIMAL;
-            case YES_NO -> FieldDefinition.DataType.BOOLEAN;
+        PassportFieldDefinition.DataType type = switch (value.kind()) {
+            case TEXT -> PassportFieldDefinition.DataType.STRING;
+            case NUMBER -> PassportFieldDefinition.DataType.DECIMAL;
+            case YES_NO -> PassportFieldDefinition.DataType.BOOLEAN;
         };
-        return new DataElement.Single(type, value.text()).compressed();
+        return new PassportDataElement.Single(type, value.text()).compressed();
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.passport.grant;
 
-import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.persistence.EpochMillisConverter;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.version.PassportAudience;
@@ -58,7 +58,7 @@ public class PassportGrant {
             Optional<PassportSubject> covered,
             Instant createdAt,
             Duration term,
-            Grantor grantor) {
+            AccessGrantor grantor) {
         this.id = id;
         this.tokenHash = tokenHash;
         this.holder = holder;
@@ -74,7 +74,7 @@ public class PassportGrant {
     }
 
     /** From now on the key works as long as this grantor holds. */
-    void passTo(Grantor grantor) {
+    void passTo(AccessGrantor grantor) {
         accountId = grantor.accountId();
         generation = grantor.generation();
         keyLine = grantor.keyLine();
@@ -105,7 +105,7 @@ public class PassportGrant {
         return endsAt;
     }
 
-    public Grantor getGrantor() {
-        return new Grantor(accountId, generation, keyLine);
+    public AccessGrantor getGrantor() {
+        return new AccessGrantor(accountId, generation, keyLine);
     }
 }

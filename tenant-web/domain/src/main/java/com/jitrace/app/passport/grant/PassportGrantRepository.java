@@ -1,6 +1,6 @@
 package com.jitrace.app.passport.grant;
 
-import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import java.time.Instant;
 import java.util.List;
@@ -40,5 +40,5 @@ interface PassportGrantRepository {
     Optional<PassportGrant> findByToken(String tokenHash, List<String> subjects, Instant now);
 
     @HQL("select distinct accountId, generation, keyLine from PassportGrant where not revoked and endsAt > :now")
-    List<Grantor> grantors(Instant now);
+    List<AccessGrantor> grantors(Instant now);
 }

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.credential.SecretTokens;
-import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
@@ -72,7 +72,7 @@ public class PassportGrantService {
         Optional<PassportSubject> covered =
                 passportSubjectFinder.find(unitOfWork.user().organisation(), subject);
         List<FieldFault> faults = new ArrayList<>();
-        Optional<Grantor> grantor = grantorQueries.of(unitOfWork.user());
+        Optional<AccessGrantor> grantor = grantorQueries.of(unitOfWork.user());
         if (grantor.isEmpty()) {
             faults.add(FieldFault.of("holder", "passports.grant-federated"));
         }
@@ -123,7 +123,7 @@ public class PassportGrantService {
     /** The user takes the grant over, and its key works again. False when it has expired or was revoked. */
     public boolean confirm(String id) {
         RequestOrigin.requireRecentFactor();
-        Grantor grantor = grantorQueries.required(unitOfWork.user());
+        AccessGrantor grantor = grantorQueries.required(unitOfWork.user());
         return change(id, grant -> grant.passTo(grantor), SecurityEvent.Kind.PASSPORT_GRANTED);
     }
 

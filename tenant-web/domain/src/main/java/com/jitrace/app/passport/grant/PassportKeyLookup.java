@@ -1,7 +1,7 @@
 package com.jitrace.app.passport.grant;
 
 import com.jitrace.app.organisation.credential.SecretTokens;
-import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.grantor.LastingAccess;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -57,7 +57,7 @@ public class PassportKeyLookup implements LastingAccess {
     }
 
     @Override
-    public List<Grantor> grantors(OrganisationId organisation) {
+    public List<AccessGrantor> grantors(OrganisationId organisation) {
         return databases.readOnly(organisation, () -> passportGrantRepository.grantors(clock.instant()));
     }
 }

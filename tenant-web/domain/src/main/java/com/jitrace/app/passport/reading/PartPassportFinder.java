@@ -8,7 +8,7 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.passport.subject.ProductIdentifier;
-import com.jitrace.app.supply.assembly.ShownPartQueries;
+import com.jitrace.app.supply.assembly.PublicPartQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -28,7 +28,7 @@ public class PartPassportFinder {
     private final CodeLookup codeLookup;
     private final ProductCatalogue productCatalogue;
     private final PublicPassportService publicPassportService;
-    private final ShownPartQueries shownPartQueries;
+    private final PublicPartQueries publicPartQueries;
 
     @Inject
     PartPassportFinder(
@@ -37,13 +37,13 @@ public class PartPassportFinder {
             CodeLookup codeLookup,
             ProductCatalogue productCatalogue,
             PublicPassportService publicPassportService,
-            ShownPartQueries shownPartQueries) {
+            PublicPartQueries publicPartQueries) {
         this.databases = databases;
         this.codeRevealService = codeRevealService;
         this.codeLookup = codeLookup;
         this.productCatalogue = productCatalogue;
         this.publicPassportService = publicPassportService;
-        this.shownPartQueries = shownPartQueries;
+        this.publicPartQueries = publicPartQueries;
     }
 
     /** The paths of their pages, by the name of the part number. */
@@ -52,7 +52,7 @@ public class PartPassportFinder {
         databases
                 .readOnly(
                         item.brand(),
-                        () -> shownPartQueries.withCodes(item.productId(), item.ref(), item.index(), PARTS_MAX))
+                        () -> publicPartQueries.withCodes(item.productId(), item.ref(), item.index(), PARTS_MAX))
                 .forEach(name -> codeRevealService
                         .item(item.brand(), name.batch(), name.index())
                         .ifPresent(part -> pageOf(part)
@@ -79,7 +79,7 @@ public class PartPassportFinder {
                 .flatMap(publicPassportService::pageOf)
                 .or(() -> Stream.of(serial.get().gtin(), part.gtin().value())
                         .filter(gtin -> publicPassportService.read(gtin, PublicPassportService.NEWEST, "")
-                                instanceof PassportReading.Shown)
+                                instanceof PassportReadResult.Shown)
                         .findFirst()
                         .map(gtin -> new ProductIdentifier(gtin, "", "").page()));
     }

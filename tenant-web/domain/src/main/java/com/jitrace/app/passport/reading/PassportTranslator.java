@@ -3,8 +3,8 @@ package com.jitrace.app.passport.reading;
 import com.jitrace.app.extension.InstalledPacks;
 import com.jitrace.app.goods.translation.BrandPhraseRepository;
 import com.jitrace.app.passport.version.Passport;
+import com.jitrace.app.text.BrandTranslations;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.PhraseBook;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -18,7 +18,7 @@ public class PassportTranslator {
      * @param labels the installed pack's texts, by their English wording; a label that the pack has changed since stays as it was stored
      * @param values the brand's translations
      */
-    public record PassportWords(Map<String, String> labels, PhraseBook values) {
+    public record PassportWords(Map<String, String> labels, BrandTranslations values) {
         public String label(String stored) {
             return labels.getOrDefault(stored, stored);
         }

@@ -49,26 +49,29 @@ public class PublicPassportService {
      * @param at milliseconds since 1970, or {@link #NEWEST}
      * @param key of a grant, or ""
      */
-    public PassportReading read(String identifier, long at, String key) {
+    public PassportReadResult read(String identifier, long at, String key) {
         Optional<ProductIdentifier> named = ProductIdentifier.read(identifier);
         String code = named.map(ProductIdentifier::code).orElse("");
         return named.flatMap(passportSubjectFinder::find)
                 .map(subject -> cut(subject, at, key))
-                .orElseGet(() ->
-                        code.isEmpty() ? new PassportReading.NoPassport() : new PassportReading.UnknownCode(code));
+                .orElseGet(() -> code.isEmpty()
+                        ? new PassportReadResult.NoPassport()
+                        : new PassportReadResult.UnknownCode(code));
     }
 
-    private PassportReading cut(PassportSubject subject, long at, String key) {
+    private PassportReadResult cut(PassportSubject subject, long at, String key) {
         Optional<PassportAudience> granted =
                 key.isBlank() ? Optional.of(PassportAudience.PUBLIC) : passportKeyLookup.audience(key, subject);
         PassportAudience audience = granted.orElse(PassportAudience.PUBLIC);
         List<PassportVersion> layers = databases.readOnly(
                 subject.brand(), () -> passportVersionRepository.finalAt(subject.keys(), at, audience));
         if (layers.isEmpty()) {
-            return new PassportReading.NoPassport();
+            return new PassportReadResult.NoPassport();
         }
         Passport passport = new Passport(subject, audience, layers);
-        return granted.isPresent() ? new PassportReading.Shown(passport) : new PassportReading.KeyRefused(passport);
+        return granted.isPresent()
+                ? new PassportReadResult.Shown(passport)
+                : new PassportReadResult.KeyRefused(passport);
     }
 
     /** Whether this product, or any of its lots or items, has a passport. */
@@ -102,7 +105,7 @@ public class PublicPassportService {
                 && (databases.readOnly(
                                 item.brand(),
                                 () -> passportVersionRepository.hasAny(item.productId(), PassportGranularity.MODEL))
-                        || read(item.code().value(), NEWEST, "") instanceof PassportReading.Shown);
+                        || read(item.code().value(), NEWEST, "") instanceof PassportReadResult.Shown);
         return exists
                 ? Optional.of(new ProductIdentifier(
                                 item.gtin().value(), "", item.code().value())

@@ -67,7 +67,7 @@ public class RegistryFileService {
 
     private Optional<DppJson> active(String identifier) {
         return publicPassportService.read(identifier, PublicPassportService.NEWEST, "")
-                                instanceof PassportReading.Shown shown
+                                instanceof PassportReadResult.Shown shown
                         && shown.passport()
                                 .subject()
                                 .brand()

@@ -1,16 +1,16 @@
 package com.jitrace.app.passport.subject;
 
-import com.jitrace.app.goods.adoption.AdoptionQueries;
+import com.jitrace.app.goods.adoption.AdoptedBatchQueries;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.CodeRevealService;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Comparator;
@@ -33,7 +33,7 @@ public class PassportSubjectFinder {
     private final LotRepository lotRepository;
     private final ReadModelQueries readModelQueries;
     private final CodeRevealService codeRevealService;
-    private final AdoptionQueries adoptionQueries;
+    private final AdoptedBatchQueries adoptedBatchQueries;
     private final PassportBrandRepository passportBrandRepository;
     private final PassportSubjectQueries passportSubjectQueries;
 
@@ -44,7 +44,7 @@ public class PassportSubjectFinder {
             LotRepository lotRepository,
             ReadModelQueries readModelQueries,
             CodeRevealService codeRevealService,
-            AdoptionQueries adoptionQueries,
+            AdoptedBatchQueries adoptedBatchQueries,
             PassportBrandRepository passportBrandRepository,
             PassportSubjectQueries passportSubjectQueries) {
         this.codeRevealService = codeRevealService;
@@ -52,7 +52,7 @@ public class PassportSubjectFinder {
         this.codeLookup = codeLookup;
         this.lotRepository = lotRepository;
         this.readModelQueries = readModelQueries;
-        this.adoptionQueries = adoptionQueries;
+        this.adoptedBatchQueries = adoptedBatchQueries;
         this.passportBrandRepository = passportBrandRepository;
         this.passportSubjectQueries = passportSubjectQueries;
     }
@@ -89,10 +89,10 @@ public class PassportSubjectFinder {
 
     /** The items of those texts that are adopted serials. */
     public Map<String, ProductIdentifier> ofSerials(OrganisationId brand, List<String> texts) {
-        return databases.readOnly(brand, adoptionQueries::batches).isEmpty()
+        return databases.readOnly(brand, adoptedBatchQueries::batches).isEmpty()
                 ? Map.of()
                 : codeLookup.read(brand, texts).entrySet().stream()
-                        .filter(one -> !LabelText.code(one.getKey()).equals(Optional.of(one.getValue())))
+                        .filter(one -> !ScannedLabelText.code(one.getKey()).equals(Optional.of(one.getValue())))
                         .collect(Collectors.toMap(
                                 Map.Entry::getKey,
                                 one -> new ProductIdentifier(
@@ -136,7 +136,7 @@ public class PassportSubjectFinder {
         IntSummaryStatistics indexes =
                 items.stream().mapToInt(IssuedItem::index).summaryStatistics();
         NavigableMap<Integer, String> lotFrom = new TreeMap<>(Map.of(0, ""));
-        for (Run run : readModelQueries.runs(first.ref(), indexes.getMin(), indexes.getMax())) {
+        for (ItemStateRun run : readModelQueries.runs(first.ref(), indexes.getMin(), indexes.getMax())) {
             lotFrom.put(run.first(), run.state().lot());
             lotFrom.putIfAbsent(run.last() + 1, "");
         }

@@ -1,7 +1,7 @@
 package com.jitrace.app.passport.subject;
 
 import com.jitrace.app.goods.catalogue.Gtin;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +45,7 @@ public record ProductIdentifier(String gtin, String lot, String code) {
                 : Gtin.read(gtin).map(Gtin::value);
         return digits.flatMap(model -> code.isBlank()
                 ? Optional.of(new ProductIdentifier(model, lot.strip(), ""))
-                : LabelText.code(code).map(read -> new ProductIdentifier(model, "", read.value())));
+                : ScannedLabelText.code(code).map(read -> new ProductIdentifier(model, "", read.value())));
     }
 
     private static String decoded(@Nullable String segment) {

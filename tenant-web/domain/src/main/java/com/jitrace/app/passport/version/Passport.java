@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param layers the versions of its model, its lot and itself, as far as they have one; never empty
  */
 public record Passport(PassportSubject subject, PassportAudience audience, List<PassportVersion> layers) {
-    public record FieldValue(FieldDefinition field, String value) {}
+    public record FieldValue(PassportFieldDefinition field, String value) {}
 
     /** In the order of the newest schema; each with the definition under which it was written. */
     public List<FieldValue> values() {
@@ -27,7 +27,8 @@ public record Passport(PassportSubject subject, PassportAudience audience, List<
                     .forEach(field -> Optional.ofNullable(values.get(field.id()))
                             .ifPresent(value -> byId.put(field.id(), new FieldValue(field, value))));
         }
-        return Stream.concat(newest().schema().fields().stream().map(FieldDefinition::id), byId.keySet().stream())
+        return Stream.concat(
+                        newest().schema().fields().stream().map(PassportFieldDefinition::id), byId.keySet().stream())
                 .distinct()
                 .flatMap(id -> Stream.ofNullable(byId.get(id)))
                 .toList();

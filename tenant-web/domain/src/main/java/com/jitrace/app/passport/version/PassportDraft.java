@@ -1,7 +1,7 @@
 package com.jitrace.app.passport.version;
 
 import com.jitrace.app.passport.subject.PassportGranularity;
-import com.jitrace.app.sync.document.StoredValues;
+import com.jitrace.app.sync.document.CanonicalValueJson;
 import java.util.Map;
 
 /**
@@ -21,6 +21,6 @@ public record PassportDraft(
         long savedAt) {
     /** By field, as they were typed; an empty one removes the published value. */
     public Map<String, String> values() {
-        return StoredValues.read(changes);
+        return CanonicalValueJson.read(changes);
     }
 }

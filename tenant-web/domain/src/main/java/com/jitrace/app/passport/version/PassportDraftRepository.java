@@ -2,7 +2,7 @@ package com.jitrace.app.passport.version;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.passport.subject.PassportSubject;
-import com.jitrace.app.sync.document.StoredValues;
+import com.jitrace.app.sync.document.CanonicalValueJson;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -44,7 +44,7 @@ public class PassportDraftRepository {
                                 subject.granularity().name(),
                                 subject.qualifier(),
                                 pack,
-                                StoredValues.json(values).toString(),
+                                CanonicalValueJson.json(values).toString(),
                                 now));
         change.execute(session);
     }

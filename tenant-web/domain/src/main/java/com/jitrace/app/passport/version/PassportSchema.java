@@ -15,11 +15,11 @@ public record PassportSchema(CanonicalJson json) {
         PassportType type = declared.type();
         return new PassportSchema(CanonicalJson.EMPTY
                         .with("pack", declared.pack().id())
-                        .with("title", FieldDefinition.written(declared.words(type.titleKey())))
+                        .with("title", PassportFieldDefinition.written(declared.words(type.titleKey())))
                         .with("specification", type.specification()))
                 .withFields(type.chapters().stream()
-                        .flatMap(chapter ->
-                                chapter.fields().stream().map(field -> FieldDefinition.of(declared, chapter, field))));
+                        .flatMap(chapter -> chapter.fields().stream()
+                                .map(field -> PassportFieldDefinition.of(declared, chapter, field))));
     }
 
     /** With the earlier definitions of these fields, for values that a newer pack would not take. */
@@ -31,13 +31,14 @@ public record PassportSchema(CanonicalJson json) {
                         earlier.fields().stream().filter(field -> ids.contains(field.id()))));
     }
 
-    private PassportSchema withFields(Stream<FieldDefinition> fields) {
+    private PassportSchema withFields(Stream<PassportFieldDefinition> fields) {
         return new PassportSchema(json.with(
-                "fields", new Json.Array(fields.<Json>map(FieldDefinition::json).toList())));
+                "fields",
+                new Json.Array(fields.<Json>map(PassportFieldDefinition::json).toList())));
     }
 
-    public List<FieldDefinition> fields() {
-        return json.objects("fields", FieldDefinition::new);
+    public List<PassportFieldDefinition> fields() {
+        return json.objects("fields", PassportFieldDefinition::new);
     }
 
     public String pack() {
@@ -45,7 +46,7 @@ public record PassportSchema(CanonicalJson json) {
     }
 
     public String title(Language language) {
-        return FieldDefinition.read(FieldDefinition.child(json, "title"), language);
+        return PassportFieldDefinition.read(PassportFieldDefinition.child(json, "title"), language);
     }
 
     public String specification() {

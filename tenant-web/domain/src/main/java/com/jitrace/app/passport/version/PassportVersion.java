@@ -1,6 +1,6 @@
 package com.jitrace.app.passport.version;
 
-import com.jitrace.app.sync.document.StoredValues;
+import com.jitrace.app.sync.document.CanonicalValueJson;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,11 @@ import java.util.TreeMap;
  * @param openings only those of the audience for which it was read
  */
 public record PassportVersion(
-        String subject, CanonicalJson header, PassportSchema schema, List<GroupOpening> openings, Anchor anchor) {
+        String subject,
+        CanonicalJson header,
+        PassportSchema schema,
+        List<PassportAccessGroupValues> openings,
+        Anchor anchor) {
     /**
      * The header's place in the tree whose root is on the chain.
      *
@@ -34,7 +38,7 @@ public record PassportVersion(
 
     public Map<String, String> values() {
         Map<String, String> values = new TreeMap<>();
-        openings.forEach(opening -> values.putAll(StoredValues.read(opening.values())));
+        openings.forEach(opening -> values.putAll(CanonicalValueJson.read(opening.values())));
         return values;
     }
 

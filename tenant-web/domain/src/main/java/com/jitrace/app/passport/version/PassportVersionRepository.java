@@ -6,8 +6,8 @@ import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.passport.subject.PassportGranularity;
 import com.jitrace.app.passport.subject.PassportSubject;
+import com.jitrace.app.sync.document.CanonicalValueJson;
 import com.jitrace.app.sync.document.DocumentRepository;
-import com.jitrace.app.sync.document.StoredValues;
 import com.jitrace.app.sync.readmodel.CertificationQueries;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -43,7 +43,10 @@ public class PassportVersionRepository {
     public record Revision(long writtenAt, PassportGranularity granularity) {}
 
     private record StoredRow(
-            String subject, CanonicalJson header, List<GroupOpening> openings, PassportVersion.Anchor anchor) {}
+            String subject,
+            CanonicalJson header,
+            List<PassportAccessGroupValues> openings,
+            PassportVersion.Anchor anchor) {}
 
     private final DocumentRepository documentRepository;
     private final QueryCache cache;
@@ -99,9 +102,10 @@ public class PassportVersionRepository {
                 pack)
                 .stream(session, row -> {
             Map<String, String> values = new HashMap<>();
-            StoredValues.read(GroupOpening.read(parsed(row.getString("openings")), PassportAudience.PUBLIC)
-                            .getFirst()
-                            .values())
+            CanonicalValueJson.read(
+                            PassportAccessGroupValues.read(parsed(row.getString("openings")), PassportAudience.PUBLIC)
+                                    .getFirst()
+                                    .values())
                     .forEach((id, value) -> values.put(
                             texts.computeIfAbsent(id, same -> same), texts.computeIfAbsent(value, same -> same)));
             if (!values.isEmpty()) {
@@ -179,7 +183,7 @@ public class PassportVersionRepository {
                         row -> new StoredRow(
                                 row.getString("subject"),
                                 parsed(row.getString("header")),
-                                GroupOpening.read(parsed(row.getString("openings")), audience),
+                                PassportAccessGroupValues.read(parsed(row.getString("openings")), audience),
                                 new PassportVersion.Anchor(
                                         row.getInt("anchor_index"),
                                         row.getInt("anchor_size"),

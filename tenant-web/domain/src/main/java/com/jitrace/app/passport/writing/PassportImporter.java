@@ -2,12 +2,12 @@ package com.jitrace.app.passport.writing;
 
 import com.jitrace.app.extension.DeclaredPassport;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportRowChange;
+import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
 import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.importing.Importer;
-import com.jitrace.app.organisation.importing.RowChange;
-import com.jitrace.app.organisation.importing.RowChange.RowEffect;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.author.PassportAuthorFinder;
 import com.jitrace.app.passport.format.PassportChange;
@@ -15,20 +15,20 @@ import com.jitrace.app.passport.format.PassportFile;
 import com.jitrace.app.passport.subject.PassportGranularity;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.version.PassportVersion;
+import com.jitrace.app.passport.version.PassportVersionCommitter;
 import com.jitrace.app.passport.version.PassportVersionRepository;
-import com.jitrace.app.passport.version.VersionCommitter;
 import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.FieldFile;
-import com.jitrace.app.table.FieldFile.FieldRow;
-import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.MappedTable;
+import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTableException;
+import com.jitrace.app.table.VoidedRowMark;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -100,17 +100,17 @@ public class PassportImporter implements Importer {
     }
 
     @Override
-    public List<FileField> fields(Table table, ImportOptions options) throws UnreadableTableException {
+    public List<ImportField> fields(Table table, ImportOptions options) throws UnreadableTableException {
         return PassportFile.fields(declared(options));
     }
 
     @Override
-    public Set<RowMark> marks(FieldFile file, ImportOptions options) {
-        return RowMark.OF_DESCRIPTIONS;
+    public Set<VoidedRowMark> marks(MappedTable file, ImportOptions options) {
+        return VoidedRowMark.OF_DESCRIPTIONS;
     }
 
     @Override
-    public Writer check(FileCheck check) throws UnreadableTableException {
+    public Writer check(ImportFileCheck check) throws UnreadableTableException {
         if (!PassportFile.hasValues(check.file())) {
             throw new UnreadableTableException("passports.no-fields");
         }
@@ -135,7 +135,7 @@ public class PassportImporter implements Importer {
 
     /** Models before lots, and lots before items; items in the order of the table's key, in which they are inserted fastest. */
     private static List<SubjectRow> locate(
-            List<FieldRow> rows, List<String> names, PassportAuthorFinder.FoundSubjects found, FileCheck check) {
+            List<FieldRow> rows, List<String> names, PassportAuthorFinder.FoundSubjects found, ImportFileCheck check) {
         List<SubjectRow> located = new ArrayList<>();
         for (int at = 0; at < rows.size(); at++) {
             FieldRow row = rows.get(at);
@@ -162,9 +162,10 @@ public class PassportImporter implements Importer {
     }
 
     private List<SubjectRow> changed(
-            List<SubjectRow> rows, PassportService.WriteTarget target, Language language, FileCheck check) {
+            List<SubjectRow> rows, PassportService.WriteTarget target, Language language, ImportFileCheck check) {
         Map<String, PassportVersion> stored = new HashMap<>();
-        VersionPlan plan = new VersionPlan(target.declared(), language, key -> Optional.ofNullable(stored.get(key)));
+        PassportVersionPlan plan =
+                new PassportVersionPlan(target.declared(), language, key -> Optional.ofNullable(stored.get(key)));
         List<SubjectRow> changed = new ArrayList<>();
         for (int from = 0; from < rows.size(); from += PORTION_ROWS_MAX) {
             check.progress(from);
@@ -184,10 +185,10 @@ public class PassportImporter implements Importer {
                 plan.add(one.subject(), portion.get(at).change());
                 plan.faults().forEach(check::fault);
                 plan.warnings()
-                        .forEach(warning -> check.note(Sentence.of(
+                        .forEach(warning -> check.note(LocalisableMessage.of(
                                 "passports.row-implausible", one.row().line(), warning.in(Texts.in(language)))));
                 if (plan.versions().isEmpty()) {
-                    check.row(one.row().line(), RowEffect.KEEP, () -> RowChange.of(name(one.subject())));
+                    check.row(one.row().line(), RowEffect.KEEP, () -> ImportRowChange.of(name(one.subject())));
                 } else {
                     changed.add(one);
                     describe(
@@ -202,16 +203,19 @@ public class PassportImporter implements Importer {
     }
 
     private static void describe(
-            int line, Optional<PassportVersion> before, VersionCommitter.NewVersion after, FileCheck check) {
+            int line,
+            Optional<PassportVersion> before,
+            PassportVersionCommitter.NewVersion after,
+            ImportFileCheck check) {
         PassportSubject subject = after.subject();
         if (subject.granularity() != PassportGranularity.ITEM && PassportFile.hasCodes(check.file())) {
-            check.note(Sentence.of(
+            check.note(LocalisableMessage.of(
                     "passports.row-without-code", line, (subject.productName() + " " + subject.qualifier()).strip()));
         }
         check.row(
                 line,
                 before.isEmpty() ? RowEffect.ADD : RowEffect.CHANGE,
-                () -> RowChange.of(name(subject))
+                () -> ImportRowChange.of(name(subject))
                         .withAll(before.map(PassportVersion::values).orElse(Map.of()), after.values())
                         .with(
                                 "archived",

@@ -12,8 +12,8 @@ import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.subject.PassportSubjectFinder;
 import com.jitrace.app.passport.version.PassportDraftRepository;
 import com.jitrace.app.passport.version.PassportVersion;
+import com.jitrace.app.passport.version.PassportVersionCommitter;
 import com.jitrace.app.passport.version.PassportVersionRepository;
-import com.jitrace.app.passport.version.VersionCommitter;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.text.Language;
@@ -43,9 +43,9 @@ public class PassportService {
     private final PassportAuthorFinder passportAuthorFinder;
     private final PassportSubjectFinder passportSubjectFinder;
     private final PassportVersionRepository passportVersionRepository;
-    private final VersionCommitter committer;
+    private final PassportVersionCommitter passportVersionCommitter;
     private final PassportDraftRepository passportDraftRepository;
-    private final PassportWritingQueries passportWritingQueries;
+    private final PassportLockQueries passportLockQueries;
 
     @Inject
     PassportService(
@@ -53,16 +53,16 @@ public class PassportService {
             PassportAuthorFinder passportAuthorFinder,
             PassportSubjectFinder passportSubjectFinder,
             PassportVersionRepository passportVersionRepository,
-            VersionCommitter committer,
+            PassportVersionCommitter passportVersionCommitter,
             PassportDraftRepository passportDraftRepository,
-            PassportWritingQueries passportWritingQueries) {
+            PassportLockQueries passportLockQueries) {
         this.unitOfWork = unitOfWork;
         this.passportAuthorFinder = passportAuthorFinder;
         this.passportSubjectFinder = passportSubjectFinder;
         this.passportVersionRepository = passportVersionRepository;
-        this.committer = committer;
+        this.passportVersionCommitter = passportVersionCommitter;
         this.passportDraftRepository = passportDraftRepository;
-        this.passportWritingQueries = passportWritingQueries;
+        this.passportLockQueries = passportLockQueries;
     }
 
     /** The passports that the user can write. */
@@ -136,7 +136,7 @@ public class PassportService {
                     : unitOfWork.inTransaction(() -> {
                         passportDraftRepository.store(
                                 located.subject(), target.declared().pack().id(), change.values(), unitOfWork.now());
-                        VersionPlan plan = plan(target, List.of(located), language);
+                        PassportVersionPlan plan = plan(target, List.of(located), language);
                         return new PassportResult.Drafted(
                                 Stream.concat(plan.faults().stream(), plan.warnings().stream())
                                         .toList());
@@ -217,22 +217,23 @@ public class PassportService {
     /** A partner cannot read the brand's submissions, so it is told none. */
     private SaveResult commit(WriteTarget target, List<Located> located, Language language) {
         List<FieldFault> faults =
-                new ArrayList<>(otherPacks(target.declared(), passportWritingQueries.lockProducts(located)));
-        VersionPlan plan = plan(target, located, language);
+                new ArrayList<>(otherPacks(target.declared(), passportLockQueries.lockProducts(located)));
+        PassportVersionPlan plan = plan(target, located, language);
         faults.addAll(plan.faults());
         if (!faults.isEmpty()) {
             return new SaveResult.NotStored(faults);
         } else if (plan.versions().isEmpty()) {
             return SaveResult.Stored.NOTHING;
         }
-        long submission = committer.commit(target.author().publisher(), plan.versions());
+        long submission = passportVersionCommitter.commit(target.author().publisher(), plan.versions());
         return new SaveResult.Stored(
                 List.of(), plan.versions().size(), 0, target.author().isBrand() ? List.of(submission) : List.of());
     }
 
-    private VersionPlan plan(WriteTarget target, List<Located> located, Language language) {
+    private PassportVersionPlan plan(WriteTarget target, List<Located> located, Language language) {
         Map<String, PassportVersion> stored = stored(located);
-        VersionPlan plan = new VersionPlan(target.declared(), language, key -> Optional.ofNullable(stored.get(key)));
+        PassportVersionPlan plan =
+                new PassportVersionPlan(target.declared(), language, key -> Optional.ofNullable(stored.get(key)));
         located.forEach(one -> plan.add(one.subject(), one.change()));
         return plan;
     }

@@ -1,12 +1,12 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.extension.PackFinding;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -61,7 +61,7 @@ public class AssemblyService {
     }
 
     private final UnitOfWork unitOfWork;
-    private final BenchReader reader;
+    private final AssemblyBenchReader assemblyBenchReader;
     private final LotPicker picker;
     private final BenchMovementRecorder benchMovementRecorder;
     private final CountedStockValidator countedStockValidator;
@@ -75,7 +75,7 @@ public class AssemblyService {
     @Inject
     AssemblyService(
             UnitOfWork unitOfWork,
-            BenchReader reader,
+            AssemblyBenchReader assemblyBenchReader,
             LotPicker picker,
             BenchMovementRecorder benchMovementRecorder,
             CountedStockValidator countedStockValidator,
@@ -87,7 +87,7 @@ public class AssemblyService {
             PartQueries partQueries) {
         this.readModelQueries = readModelQueries;
         this.unitOfWork = unitOfWork;
-        this.reader = reader;
+        this.assemblyBenchReader = assemblyBenchReader;
         this.picker = picker;
         this.benchMovementRecorder = benchMovementRecorder;
         this.countedStockValidator = countedStockValidator;
@@ -99,9 +99,9 @@ public class AssemblyService {
     }
 
     /** Compares the scanned parts with the bill of material; writes nothing. */
-    public AsBuilt compare(Scanned scanned, boolean whole) {
+    public AsBuiltComparison compare(Scanned scanned, boolean whole) {
         if (scanned.tooMuch()) {
-            return new AsBuilt(List.of(), List.of(new Refusal("", "capture.too-many-items")));
+            return new AsBuiltComparison(List.of(), List.of(new MovementRefusal("", "capture.too-many-items")));
         }
         LotPicker.Picked picked = picked(scanned, own -> picker.fromStock(own, scanned));
         return compare(look(picked), picked, whole, Optional.empty());
@@ -116,27 +116,30 @@ public class AssemblyService {
     }
 
     private AssemblySnapshot look(LotPicker.Picked picked) {
-        return reader.look(
+        return assemblyBenchReader.look(
                 picked.scanned().item(),
                 picked.scanned().parts(),
                 picked.scanned().counted(),
                 picked.pieces());
     }
 
-    private AsBuilt compare(
+    private AsBuiltComparison compare(
             AssemblySnapshot bench, LotPicker.Picked picked, boolean whole, Optional<PlaceInput> where) {
         return bench.item()
                 .filter(item -> (item.held() && !item.state().status().equals(ItemState.SOLD))
                         || item.brand().equals(unitOfWork.user().organisation()))
                 .map(item -> {
-                    Bill bill = bill(item);
-                    List<Refusal> byCode = bill.lines().stream()
+                    BillOfMaterialView bill = bill(item);
+                    List<MovementRefusal> byCode = bill.lines().stream()
                             .filter(line -> line.tracing() == TracingMode.PIECE
                                     && picked.products().contains(line.part()))
-                            .map(line -> new Refusal(line.part(), "assembly.not-counted"))
+                            .map(line -> new MovementRefusal(line.part(), "assembly.not-counted"))
                             .toList();
-                    AsBuilt built = withHistory(
-                                    AsBuilt.of(bill.withCodesFor(picked.products()), bench, whole), bench, item, where)
+                    AsBuiltComparison built = withHistory(
+                                    AsBuiltComparison.of(bill.withCodesFor(picked.products()), bench, whole),
+                                    bench,
+                                    item,
+                                    where)
                             .and(byCode)
                             .and(picked.refusals())
                             .and(
@@ -145,13 +148,13 @@ public class AssemblyService {
                                             : heldByBuilder(bench));
                     return isMadeNow(item)
                             ? built.without("assembly.item-not-commissioned")
-                            : built.without(AsBuilt.SOLD);
+                            : built.without(AsBuiltComparison.SOLD);
                 })
-                .orElseGet(() -> AsBuilt.withoutBill(bench));
+                .orElseGet(() -> AsBuiltComparison.withoutBill(bench));
     }
 
-    private AsBuilt withHistory(
-            AsBuilt built, AssemblySnapshot bench, AssemblySnapshot.Piece item, Optional<PlaceInput> where) {
+    private AsBuiltComparison withHistory(
+            AsBuiltComparison built, AssemblySnapshot bench, AssemblySnapshot.Piece item, Optional<PlaceInput> where) {
         String region = where.map(PlaceInput::region).orElse("");
         return unitOfWork.inDatabaseOf(
                 item.brand(),
@@ -167,26 +170,26 @@ public class AssemblyService {
     }
 
     /** Parts and lots that a contract manufacturer holds back itself; its brand does not know of them. */
-    private List<Refusal> heldByBuilder(AssemblySnapshot bench) {
+    private List<MovementRefusal> heldByBuilder(AssemblySnapshot bench) {
         return unitOfWork.inTransaction(() -> {
-            List<Refusal> held = new ArrayList<>();
+            List<MovementRefusal> held = new ArrayList<>();
             bench.parts().stream()
                     .filter(part -> !partHoldRepository
                             .on(part.state().lot(), part.ref(), part.index(), part.index())
                             .isEmpty())
-                    .forEach(part -> held.add(new Refusal(part.code(), "assembly.on-hold")));
+                    .forEach(part -> held.add(new MovementRefusal(part.code(), "assembly.on-hold")));
             bench.counted().stream()
                     .filter(some -> !partHoldRepository.on(some.lot(), "", 0, 0).isEmpty())
-                    .forEach(some -> held.add(new Refusal(some.lot(), "assembly.on-hold")));
+                    .forEach(some -> held.add(new MovementRefusal(some.lot(), "assembly.on-hold")));
             return held;
         });
     }
 
     /** The bill comes from the brand's database, also when another organisation builds the product. */
-    private Bill bill(AssemblySnapshot.Piece item) {
+    private BillOfMaterialView bill(AssemblySnapshot.Piece item) {
         return unitOfWork
                 .inDatabaseOf(item.brand(), () -> billOfMaterialRepository.of(item.productId()))
-                .orElse(new Bill(item.productId(), 0, List.of()));
+                .orElse(new BillOfMaterialView(item.productId(), 0, List.of()));
     }
 
     /**
@@ -196,18 +199,18 @@ public class AssemblyService {
      */
     public RecordingResult assemble(Scanned scanned, boolean whole, Optional<PlaceInput> where) {
         if (scanned.tooMuch()) {
-            return refused(new Refusal("", "capture.too-many-items"));
+            return refused(new MovementRefusal("", "capture.too-many-items"));
         }
         LotPicker.Picked picked = picked(scanned, own -> picker.fromStock(own, scanned));
         AssemblySnapshot bench = look(picked);
-        AsBuilt built = compare(bench, picked, whole, where);
+        AsBuiltComparison built = compare(bench, picked, whole, where);
         RecordingResult recorded = built.refusals().isEmpty() && bench.item().isPresent()
                 ? benchMovementRecorder.build(
                         Act.ASSEMBLE,
                         work(
                                 bench,
                                 step(
-                                        BenchStep.Kind.MADE,
+                                        AssemblyBenchStep.Kind.MADE,
                                         "",
                                         bench.item().filter(this::isMadeNow).stream()
                                                 .toList())),
@@ -229,26 +232,26 @@ public class AssemblyService {
     /** Takes parts out, for rework or for use elsewhere. The validators check that each part is in the item. */
     public RecordingResult takeOut(Scanned scanned, Optional<PlaceInput> where) {
         if (scanned.tooMuch()) {
-            return refused(new Refusal("", "capture.too-many-items"));
+            return refused(new MovementRefusal("", "capture.too-many-items"));
         }
-        AssemblySnapshot alone = reader.look(scanned.item(), List.of(), List.of());
+        AssemblySnapshot alone = assemblyBenchReader.look(scanned.item(), List.of(), List.of());
         if (alone.item().isEmpty()) {
             return new RecordingResult.NotRecorded(alone.refusals());
         }
         LotPicker.Picked picked =
                 picked(scanned, own -> picker.fromItem(scanned, alone.item().get()));
         AssemblySnapshot bench = look(picked);
-        List<Refusal> refusals = new ArrayList<>(bench.refusals());
+        List<MovementRefusal> refusals = new ArrayList<>(bench.refusals());
         refusals.addAll(picked.refusals());
         bench.counted().stream()
                 .filter(some -> some.quantity() == 0)
-                .forEach(some -> refusals.add(new Refusal(some.lot(), CountedLotReader.UNREADABLE)));
+                .forEach(some -> refusals.add(new MovementRefusal(some.lot(), CountedLotReader.UNREADABLE)));
         bench.item().flatMap(this::againstRework).ifPresent(refusals::add);
         bench.parts().stream()
                 .filter(part -> part.state().status().equals(ItemState.RELEASED) && part.held())
-                .forEach(part -> refusals.add(new Refusal(part.code(), "assembly.not-inside")));
+                .forEach(part -> refusals.add(new MovementRefusal(part.code(), "assembly.not-inside")));
         if (bench.parts().isEmpty() && bench.counted().isEmpty() && refusals.isEmpty()) {
-            refusals.add(new Refusal("", "assembly.no-parts"));
+            refusals.add(new MovementRefusal("", "assembly.no-parts"));
         }
         return refusals.isEmpty() && bench.item().isPresent()
                 ? benchMovementRecorder.build(
@@ -256,25 +259,27 @@ public class AssemblyService {
                         work(
                                 bench,
                                 step(
-                                        BenchStep.Kind.REWORKED,
+                                        AssemblyBenchStep.Kind.REWORKED,
                                         "",
                                         bench.item().stream().toList())),
                         where)
                 : new RecordingResult.NotRecorded(refusals);
     }
 
-    private Optional<Refusal> againstRework(AssemblySnapshot.Piece item) {
+    private Optional<MovementRefusal> againstRework(AssemblySnapshot.Piece item) {
         boolean sold = item.state().status().equals(ItemState.SOLD);
         boolean possible = sold
                 ? item.brand().equals(unitOfWork.user().organisation())
                 : item.held() && item.state().status().equals(ItemState.RELEASED);
         return possible
                 ? Optional.empty()
-                : Optional.of(new Refusal(item.code(), sold ? AsBuilt.SOLD : "assembly.item-not-here"));
+                : Optional.of(
+                        new MovementRefusal(item.code(), sold ? AsBuiltComparison.SOLD : "assembly.item-not-here"));
     }
 
-    private Runnable step(BenchStep.Kind kind, String words, List<AssemblySnapshot.Piece> items) {
-        BenchStep step = new BenchStep(kind, words.strip(), unitOfWork.user().displayName(), unitOfWork.now());
+    private Runnable step(AssemblyBenchStep.Kind kind, String words, List<AssemblySnapshot.Piece> items) {
+        AssemblyBenchStep step =
+                new AssemblyBenchStep(kind, words.strip(), unitOfWork.user().displayName(), unitOfWork.now());
         return () -> items.forEach(item -> benchStepRepository.insert(step, item));
     }
 
@@ -287,14 +292,14 @@ public class AssemblyService {
 
     /** Records that items were scrapped, with a reason of up to 300 characters; this is final. */
     public RecordingResult scrap(List<String> codes, String reason, Optional<PlaceInput> where) {
-        if (reason.length() > BenchStep.WORDS_CHARACTERS_MAX) {
-            return refused(new Refusal("", "receiving.words"));
+        if (reason.length() > AssemblyBenchStep.WORDS_CHARACTERS_MAX) {
+            return refused(new MovementRefusal("", "receiving.words"));
         }
         List<AssemblySnapshot.Piece> items = reason.isBlank() || codes.size() > CODES_MAX
                 ? List.of()
-                : reader.look("", codes, List.of()).parts();
+                : assemblyBenchReader.look("", codes, List.of()).parts();
         return benchMovementRecorder.scrap(
-                new Selection.Codes(codes), where, step(BenchStep.Kind.SCRAPPED, reason, items));
+                new GoodsSelection.Codes(codes), where, step(AssemblyBenchStep.Kind.SCRAPPED, reason, items));
     }
 
     /** Records counted pieces of a lot of an own product, named by its printed label: they come into stock, go out, or are handed over. */
@@ -312,15 +317,15 @@ public class AssemblyService {
     /** Counted pieces that this organisation holds. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
     public List<CountedLotReader.Balance> stock() {
-        return reader.balances();
+        return assemblyBenchReader.balances();
     }
 
     /** What people call the lot or part number that a refusal names by its id. */
     public String name(String subject) {
-        return reader.name(subject);
+        return assemblyBenchReader.name(subject);
     }
 
-    private static RecordingResult refused(Refusal refusal) {
+    private static RecordingResult refused(MovementRefusal refusal) {
         return new RecordingResult.NotRecorded(List.of(refusal));
     }
 }

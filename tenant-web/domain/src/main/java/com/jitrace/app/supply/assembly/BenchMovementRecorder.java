@@ -3,16 +3,16 @@ package com.jitrace.app.supply.assembly;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRules;
 import com.jitrace.app.goods.movement.MovementRuling;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.ResolvedSelection;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -62,7 +62,7 @@ class BenchMovementRecorder {
 
     /** Builds parts into the item, or takes them out; the holder of the item then holds them. */
     RecordingResult build(Act act, AssemblyRecorder.Work work, Optional<PlaceInput> where) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         AssemblySnapshot.Piece item = work.item();
         if (!work.parts().stream().allMatch(part -> part.brand().equals(item.brand()))) {
             return refused("capture.one-brand");
@@ -71,17 +71,17 @@ class BenchMovementRecorder {
                 .findParty(who.organisation(), item.brand(), PartyScope.NOT_DECLINED)
                 .orElseThrow();
         boolean own = item.brand().equals(who.organisation());
-        BrandShare share = new BrandShare(
+        SelectionBrandShare share = new SelectionBrandShare(
                 party,
                 own,
                 Goods.items(item.ref(), Ranges.of(item.index(), item.index())),
                 Set.of(item.productId()),
                 1);
-        List<BrandShare> shares = new ArrayList<>(List.of(share));
+        List<SelectionBrandShare> shares = new ArrayList<>(List.of(share));
         if (!work.parts().isEmpty()) {
             Set<String> products =
                     work.parts().stream().map(AssemblySnapshot.Piece::productId).collect(Collectors.toSet());
-            shares.add(new BrandShare(
+            shares.add(new SelectionBrandShare(
                     party,
                     own,
                     new Goods.Loose(work.items()),
@@ -92,8 +92,8 @@ class BenchMovementRecorder {
     }
 
     /** @param alongside runs in the transaction that records it */
-    RecordingResult scrap(Selection.Codes items, Optional<PlaceInput> where, Runnable alongside) {
-        SignedIn who = unitOfWork.user();
+    RecordingResult scrap(GoodsSelection.Codes items, Optional<PlaceInput> where, Runnable alongside) {
+        SignedInUser who = unitOfWork.user();
         ResolvedSelection resolved = resolver.resolve(who.organisation(), items);
         if (!resolved.refusals().isEmpty()) {
             return new RecordingResult.NotRecorded(resolved.refusals());
@@ -110,16 +110,19 @@ class BenchMovementRecorder {
     /** What the rules say of releasing the brand's own items among these by their final check. */
     MovementRuling judgeRelease(List<String> codes) {
         OrganisationId self = unitOfWork.user().organisation();
-        List<BrandShare> own =
-                resolver.withoutUnits(self, resolver.translated(self, new Selection.Codes(codes))).shares().stream()
-                        .filter(BrandShare::own)
+        List<SelectionBrandShare> own =
+                resolver
+                        .withoutUnits(self, resolver.translated(self, new GoodsSelection.Codes(codes)))
+                        .shares()
+                        .stream()
+                        .filter(SelectionBrandShare::own)
                         .toList();
         return rules.judge(self, Movement.of(Movement.Procedure.ASSEMBLY, Act.RELEASE, Optional.empty(), own));
     }
 
     /** @param lot its id on the chain */
     RecordingResult count(Party party, String lot, AssemblyRecorder.Flow flow, Optional<PlaceInput> where) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         Set<String> product = unitOfWork.inTransaction(() ->
                 partQueries.lot(lot).map(found -> Set.of(found.productId())).orElse(Set.of()));
         return record(
@@ -131,18 +134,18 @@ class BenchMovementRecorder {
 
     RecordingResult countLabelled(
             Party party, String product, String label, AssemblyRecorder.Flow flow, Optional<PlaceInput> where) {
-        SignedIn who = unitOfWork.user();
-        BrandShare pieces = pieces(party, Set.of(product), flow);
+        SignedInUser who = unitOfWork.user();
+        SelectionBrandShare pieces = pieces(party, Set.of(product), flow);
         return record(Act.STOCK, where, List.of(pieces), () -> recorder.countLabelled(who, where, pieces, label, flow));
     }
 
-    private static BrandShare pieces(Party party, Set<String> products, AssemblyRecorder.Flow flow) {
+    private static SelectionBrandShare pieces(Party party, Set<String> products, AssemblyRecorder.Flow flow) {
         int count = (int) Math.min(flow.quantity(), Integer.MAX_VALUE);
-        return new BrandShare(party, party.tenant().equals(party.organisation()), NO_CODES, products, count);
+        return new SelectionBrandShare(party, party.tenant().equals(party.organisation()), NO_CODES, products, count);
     }
 
     private RecordingResult record(
-            Act act, Optional<PlaceInput> where, List<BrandShare> shares, Supplier<RecordingResult> write) {
+            Act act, Optional<PlaceInput> where, List<SelectionBrandShare> shares, Supplier<RecordingResult> write) {
         OrganisationId self = unitOfWork.user().organisation();
         MovementRuling ruling = rules.judge(self, Movement.of(Movement.Procedure.ASSEMBLY, act, where, shares));
         if (!ruling.refusals().isEmpty()) {
@@ -153,6 +156,6 @@ class BenchMovementRecorder {
     }
 
     private static RecordingResult refused(String code) {
-        return new RecordingResult.NotRecorded(List.of(new Refusal("", code)));
+        return new RecordingResult.NotRecorded(List.of(new MovementRefusal("", code)));
     }
 }

@@ -24,7 +24,7 @@ class BenchStepRepository {
         this.session = session;
     }
 
-    void insert(BenchStep benchStep, AssemblySnapshot.Piece item) {
+    void insert(AssemblyBenchStep benchStep, AssemblySnapshot.Piece item) {
         Sql.of(
                         "INSERT INTO bench_step (ref, item_index, step, words, by_name, done_at) VALUES (?)",
                         List.of(
@@ -37,15 +37,15 @@ class BenchStepRepository {
                 .execute(session);
     }
 
-    List<BenchStep> ofItem(String ref, int index) {
+    List<AssemblyBenchStep> ofItem(String ref, int index) {
         return Sql.of(
                         "SELECT step, words, by_name, done_at FROM bench_step WHERE ref = ? AND item_index = ? ORDER BY id",
                         ref,
                         index)
                 .list(
                         session,
-                        row -> new BenchStep(
-                                BenchStep.Kind.valueOf(row.getString("step")),
+                        row -> new AssemblyBenchStep(
+                                AssemblyBenchStep.Kind.valueOf(row.getString("step")),
                                 row.getString("words"),
                                 row.getString("by_name"),
                                 row.getLong("done_at")));

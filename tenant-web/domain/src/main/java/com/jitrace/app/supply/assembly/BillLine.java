@@ -34,7 +34,7 @@ public class BillLine {
     @SuppressWarnings("NullAway.Init")
     protected BillLine() {}
 
-    BillLine(String bill, Bill.Line line) {
+    BillLine(String bill, BillOfMaterialView.Line line) {
         this.id = new Id(bill, line.part());
         this.quantity = line.quantity();
         this.tracing = line.tracing();
@@ -43,7 +43,7 @@ public class BillLine {
         this.unit = line.unit();
     }
 
-    Bill.Line line() {
-        return new Bill.Line(id.partId(), quantity, tracing, shown, tolerance, unit);
+    BillOfMaterialView.Line line() {
+        return new BillOfMaterialView.Line(id.partId(), quantity, tracing, shown, tolerance, unit);
     }
 }

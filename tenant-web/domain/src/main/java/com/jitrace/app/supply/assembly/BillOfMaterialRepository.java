@@ -27,7 +27,7 @@ class BillOfMaterialRepository {
     }
 
     /** The newest version. */
-    Optional<Bill> of(String product) {
+    Optional<BillOfMaterialView> of(String product) {
         return newest(product).map(this::bill);
     }
 
@@ -44,19 +44,19 @@ class BillOfMaterialRepository {
         return versions(product).stream().findFirst();
     }
 
-    Bill bill(BillOfMaterial row) {
-        List<Bill.Line> lines = session
+    BillOfMaterialView bill(BillOfMaterial row) {
+        List<BillOfMaterialView.Line> lines = session
                 .createQuery("from BillLine l where l.id.billId = :bill order by l.id.partId", BillLine.class)
                 .setParameter("bill", row.id())
                 .list()
                 .stream()
                 .map(BillLine::line)
                 .toList();
-        return new Bill(row.productId(), row.version(), lines);
+        return new BillOfMaterialView(row.productId(), row.version(), lines);
     }
 
     /** Stores a bill with its lines, and updates the product's flag for shown parts. */
-    void keep(BillOfMaterial row, Bill bill) {
+    void keep(BillOfMaterial row, BillOfMaterialView bill) {
         session.persist(row);
         session.flush();
         bill.lines().forEach(line -> session.persist(new BillLine(row.id(), line)));
@@ -65,17 +65,19 @@ class BillOfMaterialRepository {
     }
 
     /** Whether a product is among these parts or, at any depth, among theirs; it would then contain itself. */
-    boolean within(String product, List<Bill.Line> lines) {
-        Deque<String> open =
-                new ArrayDeque<>(lines.stream().map(Bill.Line::part).toList());
+    boolean within(String product, List<BillOfMaterialView.Line> lines) {
+        Deque<String> open = new ArrayDeque<>(
+                lines.stream().map(BillOfMaterialView.Line::part).toList());
         Set<String> seen = new HashSet<>(open);
         while (!open.isEmpty()) {
             String part = open.remove();
             if (part.equals(product)) {
                 return true;
             }
-            of(part).ifPresent(bill ->
-                    bill.lines().stream().map(Bill.Line::part).filter(seen::add).forEach(open::add));
+            of(part).ifPresent(bill -> bill.lines().stream()
+                    .map(BillOfMaterialView.Line::part)
+                    .filter(seen::add)
+                    .forEach(open::add));
         }
         return false;
     }

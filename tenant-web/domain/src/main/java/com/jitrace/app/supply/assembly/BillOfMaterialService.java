@@ -7,7 +7,7 @@ import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -21,7 +21,7 @@ import java.util.Optional;
 public class BillOfMaterialService {
     public sealed interface Saving permits Saved, NotSaved {}
 
-    public record Saved(Bill bill) implements Saving {}
+    public record Saved(BillOfMaterialView bill) implements Saving {}
 
     /**
      * Nothing was saved.
@@ -60,12 +60,14 @@ public class BillOfMaterialService {
 
     /** The newest bill of a product; version 0 when it has none, empty when this brand has no such product. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public Optional<Bill> find(String product) {
+    public Optional<BillOfMaterialView> find(String product) {
         return databases.inTransaction(
                 user.required().organisation(),
                 () -> productRepository
                         .find(product)
-                        .map(known -> billOfMaterialRepository.of(product).orElse(new Bill(product, 0, List.of()))));
+                        .map(known -> billOfMaterialRepository
+                                .of(product)
+                                .orElse(new BillOfMaterialView(product, 0, List.of()))));
     }
 
     /** The unit in which the lines of this part number count. */
@@ -83,21 +85,21 @@ public class BillOfMaterialService {
 
     /** A preview for the brand: the parts that the product's page would show for an item built today according to the bill. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public List<ShownPart> sample(String product) {
+    public List<PublicPartView> sample(String product) {
         long now = clock.millis();
         return databases.inTransaction(
                 user.required().organisation(),
-                () -> billOfMaterialRepository.of(product).map(Bill::lines).orElse(List.of()).stream()
-                        .filter(Bill.Line::shown)
-                        .map(line -> new ShownPart(
+                () -> billOfMaterialRepository.of(product).map(BillOfMaterialView::lines).orElse(List.of()).stream()
+                        .filter(BillOfMaterialView.Line::shown)
+                        .map(line -> new PublicPartView(
                                 productRepository
                                         .find(line.part())
                                         .map(Product::name)
                                         .orElse(""),
                                 line.quantity(),
-                                new ShownPart.BuiltIn(now, now),
-                                ShownPart.Maker.UNTOLD,
-                                ShownPart.Condition.IN_ORDER,
+                                new PublicPartView.BuiltIn(now, now),
+                                PublicPartView.Maker.UNTOLD,
+                                PublicPartView.Condition.IN_ORDER,
                                 line.unit(),
                                 false,
                                 false))
@@ -105,9 +107,9 @@ public class BillOfMaterialService {
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    public Saving save(String product, List<Bill.Line> lines) {
-        SignedIn who = user.required();
-        Optional<String> fault = new Bill(product, 0, lines).fault();
+    public Saving save(String product, List<BillOfMaterialView.Line> lines) {
+        SignedInUser who = user.required();
+        Optional<String> fault = new BillOfMaterialView(product, 0, lines).fault();
         if (fault.isPresent()) {
             return new NotSaved(fault.get());
         }
@@ -126,7 +128,7 @@ public class BillOfMaterialService {
                             .orElse(0)
                     + 1;
             String id = idGenerator.next();
-            Bill bill = new Bill(product, version, lines);
+            BillOfMaterialView bill = new BillOfMaterialView(product, version, lines);
             billOfMaterialRepository.keep(
                     new BillOfMaterial(id, product, version, who.accountId(), clock.millis()), bill);
             return new Saved(bill);

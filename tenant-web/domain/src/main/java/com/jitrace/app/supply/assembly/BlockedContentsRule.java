@@ -2,17 +2,17 @@ package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
-import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
-import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.supply.hold.BlockedContentFinder;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Ranges;
@@ -51,13 +51,13 @@ class BlockedContentsRule implements MovementRule {
     }
 
     @Override
-    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+    public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
         return movement.shares().stream()
                 .flatMap(share -> share.items().stream()
                         .flatMap(items -> blocked(share.party().tenant(), items)
                                 .mapToObj(index -> BlockedGoods.of(
-                                                BlockReason.BLOCKED_PARTS,
-                                                NamedGoods.items(items.batch(), index, index),
+                                                MovementBlockReason.BLOCKED_PARTS,
+                                                ItemRangeOrUnit.items(items.batch(), index, index),
                                                 "")
                                         .refusal())))
                 .toList();
@@ -77,7 +77,7 @@ class BlockedContentsRule implements MovementRule {
                         .create(readModelQueries)
                         .among(
                                 ref,
-                                new Run.Span(
+                                new ItemStateRun.Span(
                                         ranges.getFirst().first(),
                                         ranges.getLast().last())));
         return ranges.stream()

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.catalogue.ProductRepository;
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.MaterialRepository;
 import com.jitrace.app.goods.lot.MaterialUnit;
@@ -38,7 +38,8 @@ public class CountedLotReader {
      * @param label as printed, or "" when this organisation does not know it
      * @param quantity a count of its unit
      */
-    public record Balance(String lot, String label, String productId, long quantity, MaterialUnit unit, LotDays days) {}
+    public record Balance(
+            String lot, String label, String productId, long quantity, MaterialUnit unit, LotDates days) {}
 
     private final UnitOfWork unitOfWork;
     private final OrganisationDirectory organisationDirectory;
@@ -125,7 +126,7 @@ public class CountedLotReader {
                 own.map(ProductionLot::productId).orElse(""),
                 some.qty(),
                 materialRepository.ofLot(some.lot()),
-                lot.map(ProductionLot::days).orElse(LotDays.NONE));
+                lot.map(ProductionLot::days).orElse(LotDates.NONE));
     }
 
     /** The label of an own lot, or the name of a part number of one of its brands; any other text stays as it is. */

@@ -1,12 +1,12 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.catalogue.ProductRepository;
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.MaterialRepository;
 import com.jitrace.app.goods.lot.MaterialUnit;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.partner.PartnerLookup;
@@ -69,9 +69,9 @@ class CountedStockValidator {
                 lotRepository.find(product, label).flatMap(lot -> lot.days().expires()));
         if (!flow.expires().isBlank()
                 && (flow.lastDay().isEmpty() || (known.isPresent() && !known.equals(flow.lastDay())))) {
-            return new RecordingResult.NotRecorded(List.of(
-                    new Refusal(label, flow.lastDay().isEmpty() ? "material.expiry-form" : "material.other-expiry")
-                            .withArguments(LotDays.text(known))));
+            return new RecordingResult.NotRecorded(List.of(new MovementRefusal(
+                            label, flow.lastDay().isEmpty() ? "material.expiry-form" : "material.other-expiry")
+                    .withArguments(LotDates.text(known))));
         }
         return record(
                 unitOfWork.user().organisation(),
@@ -122,6 +122,6 @@ class CountedStockValidator {
     }
 
     private static RecordingResult refused(String subject, String code) {
-        return new RecordingResult.NotRecorded(List.of(new Refusal(subject, code)));
+        return new RecordingResult.NotRecorded(List.of(new MovementRefusal(subject, code)));
     }
 }

@@ -1,16 +1,16 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.movement.MovementRuling;
-import com.jitrace.app.goods.outcome.BlockReason;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
 public class FinalCheckService {
     private final Databases databases;
-    private final BenchReader reader;
-    private final UnfinishedItems unfinished;
+    private final AssemblyBenchReader assemblyBenchReader;
+    private final UnfinishedAssemblyFinder unfinishedAssemblyFinder;
     private final BenchMovementRecorder benchMovementRecorder;
     private final CurrentUser user;
     private final Clock clock;
@@ -34,15 +34,15 @@ public class FinalCheckService {
     @Inject
     FinalCheckService(
             Databases databases,
-            BenchReader reader,
-            UnfinishedItems unfinished,
+            AssemblyBenchReader assemblyBenchReader,
+            UnfinishedAssemblyFinder unfinishedAssemblyFinder,
             BenchMovementRecorder benchMovementRecorder,
             CurrentUser user,
             Clock clock,
             BenchStepRepository benchStepRepository) {
         this.databases = databases;
-        this.reader = reader;
-        this.unfinished = unfinished;
+        this.assemblyBenchReader = assemblyBenchReader;
+        this.unfinishedAssemblyFinder = unfinishedAssemblyFinder;
         this.benchMovementRecorder = benchMovementRecorder;
         this.user = user;
         this.clock = clock;
@@ -52,24 +52,29 @@ public class FinalCheckService {
     /** Releases all these items or none; they are released if the result has no refusal. */
     public MovementRuling release(List<String> codes, String words) {
         if (codes.isEmpty() || codes.size() > AssemblyService.CODES_MAX) {
-            return MovementRuling.of(List.of(new Refusal("", "assembly.check-items")));
+            return MovementRuling.of(List.of(new MovementRefusal("", "assembly.check-items")));
         }
-        if (words.length() > BenchStep.WORDS_CHARACTERS_MAX) {
-            return MovementRuling.of(List.of(new Refusal("", "receiving.words")));
+        if (words.length() > AssemblyBenchStep.WORDS_CHARACTERS_MAX) {
+            return MovementRuling.of(List.of(new MovementRefusal("", "receiving.words")));
         }
-        SignedIn who = user.required();
-        AssemblySnapshot bench = reader.look(codes.getFirst(), codes, List.of());
+        SignedInUser who = user.required();
+        AssemblySnapshot bench = assemblyBenchReader.look(codes.getFirst(), codes, List.of());
         MovementRuling ofRules = benchMovementRecorder.judgeRelease(codes);
         return databases.inTransaction(who.organisation(), () -> {
-            List<Refusal> refusals = Stream.concat(
+            List<MovementRefusal> refusals = Stream.concat(
                             bench.refusals().stream().distinct(),
                             bench.parts().stream()
-                                    .flatMap(item -> fault(item).map(code -> new Refusal(item.code(), code)).stream()))
+                                    .flatMap(item ->
+                                            fault(item).map(code -> new MovementRefusal(item.code(), code)).stream()))
                     .toList();
             if (refusals.isEmpty() && ofRules.refusals().isEmpty()) {
                 bench.parts()
                         .forEach(item -> benchStepRepository.insert(
-                                new BenchStep(BenchStep.Kind.CHECKED, words.strip(), who.displayName(), clock.millis()),
+                                new AssemblyBenchStep(
+                                        AssemblyBenchStep.Kind.CHECKED,
+                                        words.strip(),
+                                        who.displayName(),
+                                        clock.millis()),
                                 item));
             }
             return refusals.isEmpty() ? ofRules : MovementRuling.of(refusals);
@@ -83,8 +88,8 @@ public class FinalCheckService {
         if (!item.held() || !item.state().status().equals(ItemState.RELEASED)) {
             return Optional.of("assembly.item-not-here");
         }
-        BlockReason obstacle = unfinished
-                .among(Act.SELL, item.ref(), new Run.Span(item.index(), item.index()))
+        MovementBlockReason obstacle = unfinishedAssemblyFinder
+                .among(Act.SELL, item.ref(), new ItemStateRun.Span(item.index(), item.index()))
                 .get(item.index());
         if (obstacle == null) {
             return Optional.of("assembly.check-needless");
@@ -98,7 +103,7 @@ public class FinalCheckService {
 
     /** Oldest first. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
-    public List<BenchStep> steps(String ref, int index) {
+    public List<AssemblyBenchStep> steps(String ref, int index) {
         return databases.inTransaction(user.required().organisation(), () -> benchStepRepository.ofItem(ref, index));
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -12,9 +12,9 @@ import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.Assemble;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -41,7 +41,10 @@ class LotPicker {
      * @param products the part numbers of these lots
      */
     record Picked(
-            AssemblyService.Scanned scanned, List<ItemName> pieces, Set<String> products, List<Refusal> refusals) {}
+            AssemblyService.Scanned scanned,
+            List<ItemName> pieces,
+            Set<String> products,
+            List<MovementRefusal> refusals) {}
 
     private final OrganisationDirectory organisationDirectory;
     private final ReadModelQueries readModelQueries;
@@ -96,7 +99,7 @@ class LotPicker {
         List<ItemName> parts = new ArrayList<>();
         List<AssemblyRecorder.Amount> counted = new ArrayList<>();
         Set<String> products = new HashSet<>();
-        List<Refusal> refusals = new ArrayList<>();
+        List<MovementRefusal> refusals = new ArrayList<>();
         Map<String, BitSet> available = new HashMap<>();
         for (AssemblyRecorder.Amount amount : scanned.counted()) {
             List<PartRecordEntry> records = amount.quantity() > 0
@@ -131,9 +134,9 @@ class LotPicker {
                             .distinct()
                             .count()
                     > 1) {
-                refusals.add(new Refusal(amount.lot(), "assembly.several-lots"));
+                refusals.add(new MovementRefusal(amount.lot(), "assembly.several-lots"));
             } else if (parts.size() < wanted) {
-                refusals.add(new Refusal(amount.lot(), "assembly.lot-short"));
+                refusals.add(new MovementRefusal(amount.lot(), "assembly.lot-short"));
             }
         }
         return new Picked(
@@ -145,7 +148,7 @@ class LotPicker {
         BlockedPartFinder blocked = blockedPartsFactory.create(readModelQueries);
         String product =
                 readModelQueries.batch(ref).map(CertifiedBatch::productId).orElse("");
-        for (Run run : readModelQueries.runs(ref)) {
+        for (ItemStateRun run : readModelQueries.runs(ref)) {
             ItemState state = run.state();
             if (state.status().equals(ItemState.RELEASED)
                     && own.contains(state.custodian())

@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.recording.AssemblySnapshot;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import java.util.BitSet;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -21,8 +21,8 @@ record PartHistory(PartQueries partQueries, AssemblySnapshot bench) {
                     IntSummaryStatistics indexes = parts.stream()
                             .mapToInt(AssemblySnapshot.Piece::index)
                             .summaryStatistics();
-                    BitSet used =
-                            partQueries.used(parts.getFirst().ref(), new Run.Span(indexes.getMin(), indexes.getMax()));
+                    BitSet used = partQueries.used(
+                            parts.getFirst().ref(), new ItemStateRun.Span(indexes.getMin(), indexes.getMax()));
                     return parts.stream().filter(part -> used.get(part.index())).map(AssemblySnapshot.Piece::code);
                 })
                 .toList();

@@ -1,12 +1,12 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.supply.hold.BlockedPartFinder;
 import com.jitrace.app.supply.hold.PartObstacles;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 /** Words what {@link BlockedPartFinder} has against the parts of a bench or a workshop. */
 record PartRefusals(BlockedPartFinder blocked, long now, String region) {
     /** Only a part's holder learns what is wrong with it. */
-    List<Refusal> of(AssemblySnapshot bench) {
-        List<Refusal> refusals = new ArrayList<>();
+    List<MovementRefusal> of(AssemblySnapshot bench) {
+        List<MovementRefusal> refusals = new ArrayList<>();
         bench.parts().stream()
                 .filter(part -> part.held() && part.state().status().equals(ItemState.RELEASED))
                 .collect(Collectors.groupingBy(AssemblySnapshot.Piece::ref, LinkedHashMap::new, Collectors.toList()))
@@ -32,18 +32,18 @@ record PartRefusals(BlockedPartFinder blocked, long now, String region) {
                     PartObstacles obstacles = blocked.obstacles(
                             parts.getFirst().productId(),
                             ref,
-                            new Run.Span(indexes.getMin(), indexes.getMax()),
+                            new ItemStateRun.Span(indexes.getMin(), indexes.getMax()),
                             now,
                             region);
                     parts.forEach(part -> refusals.addAll(of(
                             obstacles,
                             part.code(),
-                            new Run(part.index(), part.index(), part.state()),
+                            new ItemStateRun(part.index(), part.index(), part.state()),
                             "assembly.blocked-inside")));
                 });
         for (AssemblySnapshot.Counted some : bench.counted()) {
             if (blocked.isHeld(some.lot())) {
-                refusals.add(new Refusal(some.lot(), "assembly.on-hold"));
+                refusals.add(new MovementRefusal(some.lot(), "assembly.on-hold"));
             }
             blocked.expiry(some.lot(), now, region)
                     .filter(day -> some.there() > 0)
@@ -53,8 +53,8 @@ record PartRefusals(BlockedPartFinder blocked, long now, String region) {
     }
 
     /** The gravest one. A workshop's code for blocked contents is that of a hold. */
-    Optional<Refusal> of(IssuedItem spare, ItemState state) {
-        Run run = new Run(spare.index(), spare.index(), state);
+    Optional<MovementRefusal> of(IssuedItem spare, ItemState state) {
+        ItemStateRun run = new ItemStateRun(spare.index(), spare.index(), state);
         return of(
                         blocked.obstacles(spare.productId(), spare.ref(), run.span(), now, region),
                         spare.code().value(),
@@ -64,23 +64,24 @@ record PartRefusals(BlockedPartFinder blocked, long now, String region) {
                 .findFirst();
     }
 
-    private static List<Refusal> of(PartObstacles obstacles, String code, Run part, String ofContents) {
+    private static List<MovementRefusal> of(
+            PartObstacles obstacles, String code, ItemStateRun part, String ofContents) {
         Set<PartObstacles.Obstacle> found = obstacles.of(part, part.first());
         return found.stream()
                 .flatMap(obstacle -> switch (obstacle) {
-                    case RECALLED -> Stream.of(new Refusal(code, "assembly.recalled"));
-                    case HELD -> Stream.of(new Refusal(code, "assembly.on-hold"));
+                    case RECALLED -> Stream.of(new MovementRefusal(code, "assembly.recalled"));
+                    case HELD -> Stream.of(new MovementRefusal(code, "assembly.on-hold"));
                     case RECALLED_INSIDE, HELD_INSIDE ->
                         found.contains(PartObstacles.Obstacle.RECALLED)
                                 ? Stream.empty()
-                                : Stream.of(new Refusal(code, ofContents));
+                                : Stream.of(new MovementRefusal(code, ofContents));
                     case EXPIRED -> obstacles.expiry(part.state()).map(day -> expired(code, day)).stream();
                 })
                 .distinct()
                 .toList();
     }
 
-    private static Refusal expired(String subject, LocalDate day) {
-        return new Refusal(subject, "assembly.expired").withArguments(day.toString());
+    private static MovementRefusal expired(String subject, LocalDate day) {
+        return new MovementRefusal(subject, "assembly.expired").withArguments(day.toString());
     }
 }

@@ -1,15 +1,15 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.supply.hold.BlockedPartFinder;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.PartUse;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.Assemble;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Building;
@@ -45,7 +45,7 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
         REMAINS
     }
 
-    Optional<Refusal> obstacle(
+    Optional<MovementRefusal> obstacle(
             BillOfMaterialRepository billOfMaterialRepository,
             BlockedPartFinder.Factory blockedPartsFactory,
             PartQueries partQueries,
@@ -53,7 +53,11 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
             long now) {
         ItemState spare = readModelQueries.state(newPart.ref(), newPart.index());
         if (partQueries
-                .inside(oldPart.ref(), new Run.Span(oldPart.index(), oldPart.index()), item.ref(), item.index())
+                .inside(
+                        oldPart.ref(),
+                        new ItemStateRun.Span(oldPart.index(), oldPart.index()),
+                        item.ref(),
+                        item.index())
                 .isEmpty()) {
             return refusal(oldPart, "repair.not-inside");
         } else if (!spare.status().equals(ItemState.RELEASED)
@@ -72,7 +76,7 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
     private boolean fits(BillOfMaterialRepository billOfMaterialRepository) {
         List<String> designed = billOfMaterialRepository.of(item.productId()).stream()
                 .flatMap(bill -> bill.lines().stream())
-                .map(Bill.Line::part)
+                .map(BillOfMaterialView.Line::part)
                 .toList();
         return newPart.productId().equals(oldPart.productId())
                 || (designed.contains(newPart.productId()) && !designed.contains(oldPart.productId()));
@@ -107,8 +111,8 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
                             .batch(use.ref())
                             .map(CertifiedBatch::productId)
                             .orElse("");
-                    Run.Span span = use.parts();
-                    return Run.within(
+                    ItemStateRun.Span span = use.parts();
+                    return ItemStateRun.within(
                                     readModelQueries.runs(use.ref(), span.first(), span.last()),
                                     span.first(),
                                     span.last())
@@ -146,8 +150,8 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
         return all;
     }
 
-    private static Optional<Refusal> refusal(IssuedItem part, String code) {
-        return Optional.of(new Refusal(part.code().value(), code));
+    private static Optional<MovementRefusal> refusal(IssuedItem part, String code) {
+        return Optional.of(new MovementRefusal(part.code().value(), code));
     }
 
     private static ItemName name(IssuedItem one) {

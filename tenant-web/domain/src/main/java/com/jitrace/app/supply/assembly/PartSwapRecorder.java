@@ -4,8 +4,8 @@ import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRules;
 import com.jitrace.app.goods.movement.MovementRuling;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -43,9 +43,9 @@ public class PartSwapRecorder {
     public record SwappedInside(boolean isBuiltIn, PartSwap.RecallAfterSwap recall, List<PackFinding> findings)
             implements Outcome {}
 
-    public record NotSwapped(List<Refusal> refusals) implements Outcome {
+    public record NotSwapped(List<MovementRefusal> refusals) implements Outcome {
         public NotSwapped(String subject, String code) {
-            this(List.of(new Refusal(subject, code)));
+            this(List.of(new MovementRefusal(subject, code)));
         }
     }
 
@@ -85,12 +85,12 @@ public class PartSwapRecorder {
      * @param ofGate what a receiving gate has against the new part
      * @param alongside runs in the transaction that records it
      */
-    public Outcome swap(PartSwap swap, Optional<Refusal> ofGate, Consumer<Swapped> alongside) {
+    public Outcome swap(PartSwap swap, Optional<MovementRefusal> ofGate, Consumer<Swapped> alongside) {
         OrganisationId brand = swap.item().brand();
         Party party = organisationDirectory.ownParty(brand).orElseThrow();
         projector.follow(brand);
-        List<BrandShare> shares = Stream.of(swap.item(), swap.newPart())
-                .map(one -> new BrandShare(party, true, PartSwap.goods(one), Set.of(one.productId()), 1))
+        List<SelectionBrandShare> shares = Stream.of(swap.item(), swap.newPart())
+                .map(one -> new SelectionBrandShare(party, true, PartSwap.goods(one), Set.of(one.productId()), 1))
                 .toList();
         MovementRuling ruling =
                 rules.judge(brand, Movement.of(Movement.Procedure.ASSEMBLY, Act.ASSEMBLE, Optional.empty(), shares));
@@ -100,7 +100,7 @@ public class PartSwapRecorder {
                     .anyMatch(swap::collidesWith)) {
                 return new NotSwapped("", "repair.pending");
             }
-            List<Refusal> refusals = swap.obstacle(
+            List<MovementRefusal> refusals = swap.obstacle(
                             billOfMaterialRepository,
                             blockedPartsFactory,
                             partQueries,

@@ -3,7 +3,7 @@ package com.jitrace.app.supply.attachment;
 import com.jitrace.app.extension.EnabledPackCache;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -40,7 +40,7 @@ public class AttachmentAccess {
     /** The own brand comes first. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.AUDITOR})
     public List<AttachmentScope> scopes() {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         boolean ofBrand =
                 Stream.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR).anyMatch(who::has);
         return partnershipService.lasting(who.organisation()).stream()

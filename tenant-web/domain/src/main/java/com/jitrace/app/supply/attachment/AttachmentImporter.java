@@ -1,23 +1,23 @@
 package com.jitrace.app.supply.attachment;
 
-import com.jitrace.app.goods.media.ArchiveRepository;
-import com.jitrace.app.goods.media.FileArchive;
+import com.jitrace.app.goods.media.UploadedZip;
+import com.jitrace.app.goods.media.UploadedZipRepository;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.importing.Importer;
-import com.jitrace.app.organisation.importing.RowChange;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.FieldFile;
-import com.jitrace.app.table.FieldFile.FieldRow;
-import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.ImportTableLimits;
+import com.jitrace.app.table.MappedTable;
+import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTableException;
+import com.jitrace.app.table.VoidedRowMark;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -33,21 +33,21 @@ public class AttachmentImporter implements Importer {
 
     private static final String PARTY = "party";
     private static final String FILE_KIND = "kind";
-    private static final List<FileField> FIELDS = List.of(
-            FileField.of("file", ColumnHeader.FILE, ColumnHeader.CERTIFICATE, ColumnHeader.PICTURES)
+    private static final List<ImportField> FIELDS = List.of(
+            ImportField.of("file", ColumnHeader.FILE, ColumnHeader.CERTIFICATE, ColumnHeader.PICTURES)
                     .required(),
-            FileField.of("kind", ColumnHeader.TYPE),
-            FileField.of("code", ColumnHeader.CODE, ColumnHeader.SERIAL, ColumnHeader.OTHER_CODE),
-            FileField.of("gtin", ColumnHeader.GTIN),
-            FileField.of("lot", ColumnHeader.LOT),
-            FileField.of("heat", ColumnHeader.HEAT),
-            FileField.of("supplier", ColumnHeader.SUPPLIER));
+            ImportField.of("kind", ColumnHeader.TYPE),
+            ImportField.of("code", ColumnHeader.CODE, ColumnHeader.SERIAL, ColumnHeader.OTHER_CODE),
+            ImportField.of("gtin", ColumnHeader.GTIN),
+            ImportField.of("lot", ColumnHeader.LOT),
+            ImportField.of("heat", ColumnHeader.HEAT),
+            ImportField.of("supplier", ColumnHeader.SUPPLIER));
 
     private final UnitOfWork unitOfWork;
     private final AttachmentAccess access;
     private final AttachmentPlanner planner;
     private final AttachmentWriter writer;
-    private final ArchiveRepository archiveRepository;
+    private final UploadedZipRepository uploadedZipRepository;
 
     @Inject
     AttachmentImporter(
@@ -55,12 +55,12 @@ public class AttachmentImporter implements Importer {
             AttachmentAccess access,
             AttachmentPlanner planner,
             AttachmentWriter writer,
-            ArchiveRepository archiveRepository) {
+            UploadedZipRepository uploadedZipRepository) {
         this.unitOfWork = unitOfWork;
         this.access = access;
         this.planner = planner;
         this.writer = writer;
-        this.archiveRepository = archiveRepository;
+        this.uploadedZipRepository = uploadedZipRepository;
     }
 
     /**
@@ -83,25 +83,25 @@ public class AttachmentImporter implements Importer {
 
     @Override
     public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
-        return TableKind.of(ROWS_MAX, FIELDS).read(bytes);
+        return ImportTableLimits.of(ROWS_MAX, FIELDS).read(bytes);
     }
 
     @Override
-    public List<FileField> fields(Table table, ImportOptions options) {
+    public List<ImportField> fields(Table table, ImportOptions options) {
         return FIELDS;
     }
 
     @Override
-    public Set<RowMark> marks(FieldFile file, ImportOptions options) {
-        return RowMark.OF_DESCRIPTIONS;
+    public Set<VoidedRowMark> marks(MappedTable file, ImportOptions options) {
+        return VoidedRowMark.OF_DESCRIPTIONS;
     }
 
     @Override
-    public Writer check(FileCheck check) throws UnreadableTableException {
+    public Writer check(ImportFileCheck check) throws UnreadableTableException {
         AttachmentScope scope = access.find(check.options().text(PARTY))
                 .orElseThrow(() -> new UnreadableTableException("attachment.no-brand"));
-        FileArchive archive =
-                FileArchive.of(archiveRepository, unitOfWork, check.options().text(FileArchive.OPTION));
+        UploadedZip archive = UploadedZip.of(
+                uploadedZipRepository, unitOfWork, check.options().text(UploadedZip.OPTION));
         List<AttachmentRequest> requests = new ArrayList<>();
         for (FieldRow row : check.wholeRows()) {
             if (row.text("file").isEmpty()) {
@@ -109,9 +109,9 @@ public class AttachmentImporter implements Importer {
                 continue;
             }
             switch (archive.find(row.text("file"))) {
-                case FileArchive.Found file ->
+                case UploadedZip.Found file ->
                     requests.add(request(row, file, check.options().text(FILE_KIND)));
-                case FileArchive.Missing missing ->
+                case UploadedZip.Missing missing ->
                     check.fault(new FieldFault(row.line(), "file", missing.why()).withCode(missing.code()));
             }
         }
@@ -120,7 +120,7 @@ public class AttachmentImporter implements Importer {
         plan.drafts()
                 .forEach(draft -> check.row(
                         draft.request().line(),
-                        draft.isNew() ? RowChange.RowEffect.ADD : RowChange.RowEffect.KEEP,
+                        draft.isNew() ? ImportRowChange.RowEffect.ADD : ImportRowChange.RowEffect.KEEP,
                         () -> describe(scope, draft)));
         return run -> {
             // they are stored in the brand's database, and the sheet in the sender's; a repetition finds them and adds
@@ -130,7 +130,7 @@ public class AttachmentImporter implements Importer {
         };
     }
 
-    private static AttachmentRequest request(FieldRow row, FileArchive.Found file, String usualKind) {
+    private static AttachmentRequest request(FieldRow row, UploadedZip.Found file, String usualKind) {
         return new AttachmentRequest(
                 row.line(),
                 row.text("kind").isEmpty() ? usualKind : row.text("kind"),
@@ -143,9 +143,9 @@ public class AttachmentImporter implements Importer {
                 row.text("supplier"));
     }
 
-    private static RowChange describe(AttachmentScope scope, AttachmentPlan.Draft draft) {
+    private static ImportRowChange describe(AttachmentScope scope, AttachmentPlan.Draft draft) {
         AttachmentRequest request = draft.request();
-        return RowChange.of(AttachmentRow.describe(draft.subject(), request.lot()))
+        return ImportRowChange.of(AttachmentRow.describe(draft.subject(), request.lot()))
                 .with("kind", scope.kinds().label(draft.kind()))
                 .with("file", request.name().isEmpty() ? request.file() : request.name());
     }

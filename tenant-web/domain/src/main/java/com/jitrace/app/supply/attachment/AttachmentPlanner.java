@@ -7,7 +7,7 @@ import com.jitrace.app.goods.media.MediaFileQueries;
 import com.jitrace.app.goods.selection.VisibleCodeReader;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.table.FieldFault;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 class AttachmentPlanner {
     private final UnitOfWork unitOfWork;
     private final VisibleCodeReader visibleCodeReader;
-    private final SubjectQueries subjects;
-    private final ChainRules rules;
+    private final AttachmentSubjectQueries attachmentSubjectQueries;
+    private final ChainRulesVersion rules;
     private final MediaFileQueries mediaFileQueries;
     private final AttachmentRepository attachmentRepository;
 
@@ -34,13 +34,13 @@ class AttachmentPlanner {
     AttachmentPlanner(
             UnitOfWork unitOfWork,
             VisibleCodeReader visibleCodeReader,
-            SubjectQueries subjects,
-            ChainRules rules,
+            AttachmentSubjectQueries attachmentSubjectQueries,
+            ChainRulesVersion rules,
             MediaFileQueries mediaFileQueries,
             AttachmentRepository attachmentRepository) {
         this.unitOfWork = unitOfWork;
         this.visibleCodeReader = visibleCodeReader;
-        this.subjects = subjects;
+        this.attachmentSubjectQueries = attachmentSubjectQueries;
         this.rules = rules;
         this.mediaFileQueries = mediaFileQueries;
         this.attachmentRepository = attachmentRepository;
@@ -60,7 +60,7 @@ class AttachmentPlanner {
                         .map(MediaFile::hash)
                         .collect(Collectors.toSet()));
         return unitOfWork.readDatabaseOf(scope.brand(), () -> {
-            SubjectFinder finder = new SubjectFinder(scope, items, subjects);
+            AttachmentSubjectFinder finder = new AttachmentSubjectFinder(scope, items, attachmentSubjectQueries);
             List<FileAttachment> known = attachmentRepository.ofFiles(uploaded);
             // only the brand may bring back what it withdrew
             Map<String, List<FileAttachment>> barred = known.stream()
@@ -76,17 +76,17 @@ class AttachmentPlanner {
                 try {
                     String kind = kind(scope.kinds(), request.kind());
                     if (!uploaded.contains(request.file())) {
-                        throw new SubjectFinder.NotFound("file", "attachment.not-uploaded");
+                        throw new AttachmentSubjectFinder.NotFound("file", "attachment.not-uploaded");
                     }
                     for (AttachmentSubject subject : finder.find(request)) {
                         List<Object> key = List.of(kind, request.file(), subject);
                         if (!attached.contains(key)
                                 && covers(barred.getOrDefault(request.file(), List.of()), kind, subject)) {
-                            throw new SubjectFinder.NotFound("file", "attachment.brand-withdrew");
+                            throw new AttachmentSubjectFinder.NotFound("file", "attachment.brand-withdrew");
                         }
                         drafts.add(new AttachmentPlan.Draft(request, kind, subject, attached.add(key)));
                     }
-                } catch (SubjectFinder.NotFound e) {
+                } catch (AttachmentSubjectFinder.NotFound e) {
                     faults.add(e.fault().inLine(request.line()));
                 }
             }
@@ -127,12 +127,12 @@ class AttachmentPlanner {
                 .anyMatch(one -> one.kind().equals(kind) && one.subject().overlaps(subject));
     }
 
-    private static String kind(AttachmentKinds kinds, String typed) throws SubjectFinder.NotFound {
+    private static String kind(AttachmentKinds kinds, String typed) throws AttachmentSubjectFinder.NotFound {
         if (typed.isEmpty() && kinds.open().size() == 1) {
             return kinds.open().getFirst();
         }
         return kinds.find(typed)
-                .orElseThrow(() -> new SubjectFinder.NotFound(FieldFault.worded(
+                .orElseThrow(() -> new AttachmentSubjectFinder.NotFound(FieldFault.worded(
                         "kind",
                         "attachment.kind-unknown",
                         texts -> texts.say("attachment.kind-unknown", kinds.openLabels(texts.language())))));

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.sync.projection.BatchOwnerRepository;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.text.BilingualText;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -27,8 +27,8 @@ public class AttachmentReader {
 
     private final UnitOfWork unitOfWork;
     private final AttachmentAccess access;
-    private final HeldFileQueries heldFiles;
-    private final SubjectQueries subjects;
+    private final ItemAttachedFileQueries itemAttachedFileQueries;
+    private final AttachmentSubjectQueries attachmentSubjectQueries;
     private final BatchOwnerRepository batchOwnerRepository;
     private final AttachmentRepository attachmentRepository;
 
@@ -36,14 +36,14 @@ public class AttachmentReader {
     AttachmentReader(
             UnitOfWork unitOfWork,
             AttachmentAccess access,
-            HeldFileQueries heldFiles,
-            SubjectQueries subjects,
+            ItemAttachedFileQueries itemAttachedFileQueries,
+            AttachmentSubjectQueries attachmentSubjectQueries,
             BatchOwnerRepository batchOwnerRepository,
             AttachmentRepository attachmentRepository) {
         this.unitOfWork = unitOfWork;
         this.access = access;
-        this.heldFiles = heldFiles;
-        this.subjects = subjects;
+        this.itemAttachedFileQueries = itemAttachedFileQueries;
+        this.attachmentSubjectQueries = attachmentSubjectQueries;
         this.batchOwnerRepository = batchOwnerRepository;
         this.attachmentRepository = attachmentRepository;
     }
@@ -66,19 +66,27 @@ public class AttachmentReader {
     }
 
     /** Those that count for any of these items, newest first. */
-    public List<AttachmentRow> ofItems(String ref, Run.Span items) {
+    public List<AttachmentRow> ofItems(String ref, ItemStateRun.Span items) {
         return scope(ref)
                 .map(scope -> unitOfWork.readDatabaseOf(scope.brand(), () -> rows(scope, visible(scope, ref, items))))
                 .orElse(List.of());
     }
 
     /** Another party's item does not tell a partner its lot or heat. */
-    private List<FileAttachment> visible(AttachmentScope scope, String ref, Run.Span items) {
+    private List<FileAttachment> visible(AttachmentScope scope, String ref, ItemStateRun.Span items) {
         if (!scope.isOwn()
-                && subjects.madeBy(scope.party().id(), ref, List.of(items)).isEmpty()) {
+                && attachmentSubjectQueries
+                        .madeBy(scope.party().id(), ref, List.of(items))
+                        .isEmpty()) {
             return List.of();
         }
-        return heldFiles.attachments(ref, items, heldFiles.records(ref, items), subjects.lotsOf(ref, items)).stream()
+        return itemAttachedFileQueries
+                .attachments(
+                        ref,
+                        items,
+                        itemAttachedFileQueries.records(ref, items),
+                        attachmentSubjectQueries.lotsOf(ref, items))
+                .stream()
                 .filter(one ->
                         scope.isOwn() || one.author().equals(scope.party().id()))
                 .toList();
@@ -89,15 +97,18 @@ public class AttachmentReader {
         return scope(ref)
                 .filter(AttachmentScope::isOwn)
                 .map(scope -> unitOfWork.readDatabaseOf(
-                        scope.brand(), () -> held(scope, ref, new Run.Span(index, index), records)))
+                        scope.brand(), () -> held(scope, ref, new ItemStateRun.Span(index, index), records)))
                 .orElse(List.of());
     }
 
-    private List<ItemFile> held(AttachmentScope scope, String ref, Run.Span item, List<PartRecordEntry> records) {
+    private List<ItemFile> held(
+            AttachmentScope scope, String ref, ItemStateRun.Span item, List<PartRecordEntry> records) {
         return Stream.concat(
-                        heldFiles.held(records).stream()
+                        itemAttachedFileQueries.held(records).stream()
                                 .map(hash -> new ItemFile(BilingualText.of("part.conformity"), hash)),
-                        heldFiles.attachments(ref, item, records, subjects.lotsOf(ref, item)).stream()
+                        itemAttachedFileQueries
+                                .attachments(ref, item, records, attachmentSubjectQueries.lotsOf(ref, item))
+                                .stream()
                                 .map(one -> new ItemFile(scope.kinds().label(one.kind()), one.file())))
                 .distinct()
                 .toList();
@@ -108,7 +119,7 @@ public class AttachmentReader {
     public Map<String, String> makers() {
         return access.find("")
                 .filter(AttachmentScope::isOwn)
-                .map(scope -> unitOfWork.readDatabaseOf(scope.brand(), () -> subjects.makers(scope)))
+                .map(scope -> unitOfWork.readDatabaseOf(scope.brand(), () -> attachmentSubjectQueries.makers(scope)))
                 .orElse(Map.of());
     }
 
@@ -118,14 +129,17 @@ public class AttachmentReader {
 
     private List<AttachmentRow> rows(AttachmentScope scope, List<FileAttachment> attachments) {
         Map<String, String> names = new HashMap<>();
-        UnaryOperator<String> name = party -> names.computeIfAbsent(party, first -> subjects.name(scope, party));
+        UnaryOperator<String> name =
+                party -> names.computeIfAbsent(party, first -> attachmentSubjectQueries.name(scope, party));
         return attachments.stream()
                 .map(one -> new AttachmentRow(
                         one,
                         scope.kinds().label(one.kind()),
                         name.apply(one.author()),
                         one.subject() instanceof AttachmentSubject.Heat heat ? name.apply(heat.maker()) : "",
-                        one.subject() instanceof AttachmentSubject.ProductionLot lot ? subjects.label(lot) : ""))
+                        one.subject() instanceof AttachmentSubject.ProductionLot lot
+                                ? attachmentSubjectQueries.label(lot)
+                                : ""))
                 .toList();
     }
 }

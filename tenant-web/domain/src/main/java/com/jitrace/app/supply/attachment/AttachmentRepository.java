@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
@@ -63,7 +63,7 @@ class AttachmentRepository {
     }
 
     /** Like all that do not say otherwise: without the withdrawn ones. */
-    List<FileAttachment> ofItems(String ref, Run.Span items) {
+    List<FileAttachment> ofItems(String ref, ItemStateRun.Span items) {
         return select(Sql.of(
                 "attachment WHERE ref = ? AND first_index <= ? AND last_index >= ? AND withdrawn_at = 0",
                 ref,

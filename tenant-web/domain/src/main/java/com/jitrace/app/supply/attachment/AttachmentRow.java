@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.attachment;
 
 import com.jitrace.app.text.BilingualText;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.text.Texts;
 
 /**
@@ -28,7 +28,7 @@ public record AttachmentRow(FileAttachment attachment, BilingualText kind, Strin
     static BilingualText describe(AttachmentSubject subject, String lot) {
         return switch (subject) {
             case AttachmentSubject.Items items ->
-                BilingualText.by(language -> ItemNumbers.forPeople(items.name(), Texts.in(language)));
+                BilingualText.by(language -> ItemNumberRange.forPeople(items.name(), Texts.in(language)));
             case AttachmentSubject.ProductionLot any -> BilingualText.of("attachment.of-lot", lot);
             case AttachmentSubject.Heat heat -> BilingualText.of("attachment.of-heat", heat.number());
         };

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.attachment;
 
-import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.goods.media.MediaFileCopier;
+import com.jitrace.app.goods.media.UploadedZip;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -78,7 +78,7 @@ class AttachmentWriter {
     }
 
     private FileAttachment attachment(AttachmentScope scope, AttachmentPlan.Draft draft) {
-        String name = FileArchive.withoutFolders(draft.request().name())
+        String name = UploadedZip.withoutFolders(draft.request().name())
                 .codePoints()
                 .filter(c -> !Character.isISOControl(c) && Character.getType(c) != Character.SURROGATE)
                 .limit(FileAttachment.NAME_CHARACTERS_MAX)

@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
-import com.jitrace.app.supply.part.ApprovedSources;
+import com.jitrace.app.supply.part.ApprovedSourceChecker;
 import com.jitrace.app.supply.part.CodesGranted;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -21,7 +21,7 @@ import java.util.Set;
 class SupplyRequestListener implements DomainEventListener {
     private final OrganisationDirectory organisationDirectory;
     private final PartnershipService partnershipService;
-    private final ApprovedSources sources;
+    private final ApprovedSourceChecker approvedSourceChecker;
     private final ProductCatalogue productCatalogue;
     private final SupplyRequestService requests;
 
@@ -29,12 +29,12 @@ class SupplyRequestListener implements DomainEventListener {
     SupplyRequestListener(
             OrganisationDirectory organisationDirectory,
             PartnershipService partnershipService,
-            ApprovedSources sources,
+            ApprovedSourceChecker approvedSourceChecker,
             ProductCatalogue productCatalogue,
             SupplyRequestService requests) {
         this.organisationDirectory = organisationDirectory;
         this.partnershipService = partnershipService;
-        this.sources = sources;
+        this.approvedSourceChecker = approvedSourceChecker;
         this.productCatalogue = productCatalogue;
         this.requests = requests;
     }
@@ -62,7 +62,7 @@ class SupplyRequestListener implements DomainEventListener {
     }
 
     private void request(Party supplier) {
-        for (String gtin : sources.gtins(supplier)) {
+        for (String gtin : approvedSourceChecker.gtins(supplier)) {
             for (Party atMaker : organisationDirectory.parties(supplier.organisation(), PartyScope.ACTIVE)) {
                 productCatalogue
                         .withGtin(atMaker.tenant(), gtin)

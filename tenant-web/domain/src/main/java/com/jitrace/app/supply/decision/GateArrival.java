@@ -3,7 +3,7 @@ package com.jitrace.app.supply.decision;
 import com.jitrace.chain.entry.Goods;
 
 /** A part or unit at the gate that this organisation knows. */
-public sealed interface GateArrival permits PartItem, PartUnit {
+public sealed interface GateArrival permits GatePartItem, GatePartUnit {
     /** The goods in the form that entries use. */
     Goods goods();
 }

@@ -32,19 +32,19 @@ public record GateDecision(GateVerdictKind decision, List<GateRefusalReason> rea
     }
 
     /** The decision from the known facts, before any measurement. */
-    public static GateDecision of(ScanFacts facts, GatePartNumbers expected) {
-        if (facts instanceof ScanFacts.Known known) {
+    public static GateDecision of(GateScanFacts facts, GatePartNumbers expected) {
+        if (facts instanceof GateScanFacts.Known known) {
             return because(reasons(known, expected));
         }
         return because(List.of(
-                facts instanceof ScanFacts.NoCode
+                facts instanceof GateScanFacts.NoCode
                         ? GateRefusalReason.NO_CODE
-                        : facts instanceof ScanFacts.Mistyped
+                        : facts instanceof GateScanFacts.Mistyped
                                 ? GateRefusalReason.MISTYPED
                                 : GateRefusalReason.UNKNOWN));
     }
 
-    private static Set<GateRefusalReason> reasons(ScanFacts.Known known, GatePartNumbers expected) {
+    private static Set<GateRefusalReason> reasons(GateScanFacts.Known known, GatePartNumbers expected) {
         Set<GateRefusalReason> reasons = EnumSet.noneOf(GateRefusalReason.class);
         switch (known.where()) {
             case ENDED -> reasons.add(GateRefusalReason.CANCELLED);

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.decision;
 
-import com.jitrace.app.supply.specification.Characteristic;
+import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import com.jitrace.app.supply.specification.SpecificationComparison;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -28,8 +28,8 @@ public record SpecificationDeviation(boolean byMaker, SpecificationComparison.De
                 "receiving.finding." + (byMaker ? "maker" : "gate")
                         + (deviation.found().isEmpty() ? "-missing" : ""),
                 deviation.name(),
-                Characteristic.asDrawn(deviation.found()),
-                Characteristic.asDrawn(deviation.expected()));
+                SpecificationCharacteristic.asDrawn(deviation.found()),
+                SpecificationCharacteristic.asDrawn(deviation.expected()));
     }
 
     public static String written(List<SpecificationDeviation> findings) {

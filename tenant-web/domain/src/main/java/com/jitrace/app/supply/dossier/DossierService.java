@@ -1,10 +1,10 @@
 package com.jitrace.app.supply.dossier;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.transport.WaypointProofCollector;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.supply.attachment.AttachmentRow;
@@ -76,7 +76,7 @@ public class DossierService {
      * @param of the item's code, link or name
      */
     public Outcome read(String of) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         Optional<Trace> trace = traceService.readBack(of);
         if (trace.isEmpty()) {
             return new Unknown();
@@ -92,8 +92,8 @@ public class DossierService {
             return new NotMade("dossier.one-item");
         }
         SortedSet<Long> leaves = writer.leaves(who.organisation(), trace.get());
-        Optional<WaypointProofCollector.WayProof> way = waypointProofCollector.of(Pieces.of(items.stream()
-                .map(some -> new Pieces.Stretch(some.ref(), some.span()))
+        Optional<WaypointProofCollector.WayProof> way = waypointProofCollector.of(ItemSet.of(items.stream()
+                .map(some -> new ItemSet.Stretch(some.ref(), some.span()))
                 .toList()));
         way.ifPresent(proof -> leaves.addAll(proof.leaves()));
         List<FileAttachment> attachments = items.stream()

@@ -4,7 +4,7 @@ import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.source.PartSourceReader;
 import com.jitrace.app.supply.trace.Trace;
 import com.jitrace.app.supply.trace.TraceNode;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +30,8 @@ final class DossierSummary {
                 int first = stop.items().span().first();
                 for (PartSource part : sources.read(
                         stop.items().ref(),
-                        new Run.Span(first, Math.min(stop.items().span().last(), first + PARTS_PER_STOP_MAX - 1)))) {
+                        new ItemStateRun.Span(
+                                first, Math.min(stop.items().span().last(), first + PARTS_PER_STOP_MAX - 1)))) {
                     String line = Stream.of(
                                     part.item(),
                                     stop.product(),

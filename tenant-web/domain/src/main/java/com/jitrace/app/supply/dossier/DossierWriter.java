@@ -3,7 +3,7 @@ package com.jitrace.app.supply.dossier;
 import com.jitrace.app.limit.WorkSlots;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.attachment.FileAttachment;
@@ -12,8 +12,8 @@ import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.trace.Trace;
 import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
-import com.jitrace.app.sync.document.SealedStep;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.document.CommittedStep;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.chain.checkpoint.Certificate;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.epoch.Succession;
@@ -78,20 +78,20 @@ class DossierWriter {
 
     /** Throws {@link com.jitrace.app.limit.NoFreeSlotException} when too many are written at the same time. */
     DossierService.Outcome write(
-            SignedIn who,
+            SignedInUser who,
             List<TraceOrigin.Stretch> items,
             SortedSet<Long> leaves,
             Map<String, byte[]> ways,
             List<FileAttachment> attachments,
             String summary) {
-        return new OneCheckpoint(chain)
+        return new SingleCheckpointProver(chain)
                 .prove(leaves)
                 .map(proofs -> SLOTS.work(() -> pack(who, items, proofs, ways, attachments, summary)))
                 .orElseGet(() -> new DossierService.NotMade("dossier.not-yet"));
     }
 
     private DossierService.Outcome pack(
-            SignedIn who,
+            SignedInUser who,
             List<TraceOrigin.Stretch> items,
             List<EntryProof> proofs,
             Map<String, byte[]> ways,
@@ -125,7 +125,7 @@ class DossierWriter {
             return new DossierService.NotMade("dossier.too-large");
         }
         TraceOrigin.Stretch item = items.get(0);
-        Run.Span span = item.span();
+        ItemStateRun.Span span = item.span();
         ItemDossier pack = new ItemDossier(
                 item.ref() + "/" + span.first(),
                 new ItemDossier.Genesis(
@@ -143,7 +143,7 @@ class DossierWriter {
     /** The documents of the own steps among these commitments; only the brand and a step's author have them. */
     private List<CanonicalJson> sealedSteps(SortedSet<String> commitments) {
         return commitmentOpeningRepository.findAll(commitments).stream()
-                .flatMap(opening -> SealedStep.of(opening).stream())
+                .flatMap(opening -> CommittedStep.of(opening).stream())
                 .flatMap(step -> Stream.concat(Stream.of(step.list()), step.values().stream()))
                 .toList();
     }

@@ -1,11 +1,11 @@
 package com.jitrace.app.supply.hold;
 
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.PartQueries.CodedContent;
 import com.jitrace.app.sync.readmodel.PartQueries.CountedContent;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -44,12 +44,12 @@ public final class BlockedContentFinder {
         this(partQueries, readModelQueries, blockedPartsFactory.create(readModelQueries));
     }
 
-    public Found inside(String ref, Run.Span items) {
+    public Found inside(String ref, ItemStateRun.Span items) {
         return inside(ref, items, LEVELS_MAX);
     }
 
     /** Those that must stay where they are. Recalled items are left out: they cannot be sold anyway, and must be able to travel back. */
-    public BitSet among(String ref, Run.Span items) {
+    public BitSet among(String ref, ItemStateRun.Span items) {
         Found inside = inside(ref, items);
         BitSet found = inside.held();
         found.or(inside.recalled());
@@ -59,7 +59,7 @@ public final class BlockedContentFinder {
         return found;
     }
 
-    private Found inside(String ref, Run.Span items, int levels) {
+    private Found inside(String ref, ItemStateRun.Span items, int levels) {
         Found found = new Found(new BitSet(), new BitSet());
 
         if (levels == 0 || !partQueries.hasContents(ref)) {
@@ -79,13 +79,13 @@ public final class BlockedContentFinder {
     }
 
     /** The items that are held or recalled themselves. */
-    public Found own(String ref, Run.Span span) {
+    public Found own(String ref, ItemStateRun.Span span) {
         Found found = new Found(new BitSet(), new BitSet());
         String product =
                 readModelQueries.batch(ref).map(CertifiedBatch::productId).orElse("");
         if (blocked.mayConcern(product, ref)) {
-            for (Run run :
-                    Run.within(readModelQueries.runs(ref, span.first(), span.last()), span.first(), span.last())) {
+            for (ItemStateRun run : ItemStateRun.within(
+                    readModelQueries.runs(ref, span.first(), span.last()), span.first(), span.last())) {
                 blocked.held(ref, run).stream().forEach(bit -> found.held().set(run.first() + bit));
                 blocked.recalled(product, ref, run).stream()
                         .forEach(bit -> found.recalled().set(run.first() + bit));
@@ -98,8 +98,8 @@ public final class BlockedContentFinder {
         return !bits.get(parts.first(), parts.last() + 1).isEmpty();
     }
 
-    private static Run.Span hull(List<CodedContent> parts) {
-        return new Run.Span(
+    private static ItemStateRun.Span hull(List<CodedContent> parts) {
+        return new ItemStateRun.Span(
                 parts.stream().mapToInt(CodedContent::first).min().orElseThrow(),
                 parts.stream().mapToInt(CodedContent::last).max().orElseThrow());
     }

@@ -1,14 +1,14 @@
 package com.jitrace.app.supply.hold;
 
 import com.jitrace.app.geo.TimeZones;
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -24,7 +24,7 @@ import java.util.Set;
 public final class BlockedPartFinder {
 
     private final ReadModelQueries readModelQueries;
-    private final Map<String, LotDays> lotDays = new HashMap<>();
+    private final Map<String, LotDates> lotDays = new HashMap<>();
     private final List<RecallFlag> recalls;
     private final PartQueries partQueries;
     private final LotRepository lotRepository;
@@ -52,7 +52,7 @@ public final class BlockedPartFinder {
      *
      * @param region where it is today, or "" for each item's last place
      */
-    public PartObstacles obstacles(String product, String ref, Run.Span items, long now, String region) {
+    public PartObstacles obstacles(String product, String ref, ItemStateRun.Span items, long now, String region) {
         return new PartObstacles(
                 this,
                 new BlockedContentFinder(partQueries, readModelQueries, this).inside(ref, items),
@@ -67,12 +67,12 @@ public final class BlockedPartFinder {
         if (lot.isEmpty()) {
             return Optional.empty();
         }
-        LotDays days = lotDays.computeIfAbsent(
+        LotDates days = lotDays.computeIfAbsent(
                 lot,
                 id -> lotRepository
                         .findProductionLot(id)
                         .map(ProductionLot::days)
-                        .orElse(LotDays.NONE));
+                        .orElse(LotDates.NONE));
         return days.expires().filter(last -> days.isExpiredOn(TimeZones.day(now, region)));
     }
 
@@ -87,7 +87,7 @@ public final class BlockedPartFinder {
     }
 
     /** Bit 0 is the run's first item. */
-    public BitSet held(String ref, Run run) {
+    public BitSet held(String ref, ItemStateRun run) {
         BitSet bits = new BitSet();
         holds(ref).stream()
                 .filter(hold -> hold.target().equals(ref)
@@ -97,7 +97,7 @@ public final class BlockedPartFinder {
     }
 
     /** Bit 0 is the run's first item. */
-    public BitSet recalled(String product, String ref, Run run) {
+    public BitSet recalled(String product, String ref, ItemStateRun run) {
         List<String> units = unitRepository.around(run.state().unit()).stream()
                 .map(PackedUnit::id)
                 .toList();
@@ -111,7 +111,7 @@ public final class BlockedPartFinder {
     }
 
     /** Held or recalled. */
-    public BitSet either(String product, String ref, Run run) {
+    public BitSet either(String product, String ref, ItemStateRun run) {
         BitSet bits = held(ref, run);
         bits.or(recalled(product, ref, run));
         return bits;
@@ -133,9 +133,9 @@ public final class BlockedPartFinder {
         return holds.computeIfAbsent(ref, partHoldRepository::targets);
     }
 
-    private static void set(BitSet bits, Run run, int first, int last) {
+    private static void set(BitSet bits, ItemStateRun run, int first, int last) {
         run.span()
-                .and(new Run.Span(first, last))
+                .and(new ItemStateRun.Span(first, last))
                 .ifPresent(both -> bits.set(both.first() - run.first(), both.last() - run.first() + 1));
     }
 

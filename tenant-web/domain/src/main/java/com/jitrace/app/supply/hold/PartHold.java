@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.hold;
 
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
@@ -52,7 +52,7 @@ public class PartHold {
     @SuppressWarnings("NullAway.Init")
     protected PartHold() {}
 
-    public PartHold(String id, Target target, String reason, SignedIn by, long now) {
+    public PartHold(String id, Target target, String reason, SignedInUser by, long now) {
         this.id = id;
         this.scope = target.scope();
         this.target = target.target();
@@ -104,7 +104,7 @@ public class PartHold {
         return liftedWords;
     }
 
-    public void lift(SignedIn by, String words, long now) {
+    public void lift(SignedInUser by, String words, long now) {
         liftedByName = by.displayName();
         liftedWords = words;
         liftedAt = now;

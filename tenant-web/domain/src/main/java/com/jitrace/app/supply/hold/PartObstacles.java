@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.hold;
 
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import java.time.LocalDate;
 import java.util.BitSet;
 import java.util.EnumSet;
@@ -31,7 +31,7 @@ public final class PartObstacles {
     private final String ref;
     private final long now;
     private final String region;
-    private final Map<Run, OfRun> runs = new HashMap<>();
+    private final Map<ItemStateRun, OfRun> runs = new HashMap<>();
 
     PartObstacles(
             BlockedPartFinder blocked,
@@ -49,7 +49,7 @@ public final class PartObstacles {
     }
 
     /** Empty when the item of this run may be used. */
-    public Set<Obstacle> of(Run run, int index) {
+    public Set<Obstacle> of(ItemStateRun run, int index) {
         OfRun known = runs.computeIfAbsent(
                 run, first -> new OfRun(blocked.recalled(product, ref, run), blocked.held(ref, run)));
         Set<Obstacle> found = EnumSet.noneOf(Obstacle.class);

@@ -4,10 +4,10 @@ import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.supplied.SupplyPairing;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -51,16 +51,16 @@ class StandInShipper {
         this.unitRepository = unitRepository;
     }
 
-    Optional<Refusal> ship(SupplyShipment shipment, Party supplier, List<SupplyPairing> all) {
+    Optional<MovementRefusal> ship(SupplyShipment shipment, Party supplier, List<SupplyPairing> all) {
         Optional<PlaceInput> where = Optional.of(shipment.where());
-        MirroredUnits units = unitOfWork.inTransaction(() ->
-                new MirroredUnits(itemEventRepository, unitRepository, unitLabelRepository, unitOfWork::newId, all));
+        StandInUnits units = unitOfWork.inTransaction(() ->
+                new StandInUnits(itemEventRepository, unitRepository, unitLabelRepository, unitOfWork::newId, all));
         List<Step> steps = new ArrayList<>(units.packings(where));
         Action ship = new Action.Ship(organisationDirectory.brandParty(supplier.tenant()), shipment.advice());
         all.forEach(pairs -> steps.add(new Step(
                 0,
                 ship,
-                new Selection.Range(pairs.standInRef(), 0, pairs.items().count() - 1),
+                new GoodsSelection.Range(pairs.standInRef(), 0, pairs.items().count() - 1),
                 where)));
         CheckedSteps checked = movementService.check(steps);
         return checked.refused().stream()
@@ -75,7 +75,7 @@ class StandInShipper {
                                 SupplyShipment.SupplyStage.SHIPPING,
                                 ((RecordingResult.Waiting) write.get()).outboxIds());
                     }
-                    return Optional.<Refusal>empty();
+                    return Optional.<MovementRefusal>empty();
                 }));
     }
 }

@@ -1,11 +1,11 @@
 package com.jitrace.app.supply.link;
 
-import com.jitrace.app.goods.adoption.SerialForm;
+import com.jitrace.app.goods.adoption.SerialListOptions;
 import com.jitrace.app.goods.adoption.SupplierLabelAdopter;
 import com.jitrace.app.goods.code.CodeRevealService;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.store.SerialIndex;
@@ -18,8 +18,8 @@ import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.registration.StandInRegistrar.MakersData;
 import com.jitrace.app.supply.specification.MeasuredValues;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Ranges;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -76,8 +76,8 @@ class SuppliedOriginalReader {
                 .orElse(batch(ref).gtin().value());
     }
 
-    Pieces held(BatchItems items) {
-        return Pieces.of(
+    ItemSet held(BatchItems items) {
+        return ItemSet.of(
                         items.batch(),
                         databases.readOnly(
                                 batch(items.batch()).brand(),
@@ -85,14 +85,14 @@ class SuppliedOriginalReader {
                                         .create(readModelQueries)
                                         .own(
                                                 items.batch(),
-                                                new Run.Span(
+                                                new ItemStateRun.Span(
                                                         items.ranges()
                                                                 .ranges()
                                                                 .getFirst()
                                                                 .first(),
                                                         items.ranges().last()))
                                         .held()))
-                .and(Pieces.ofItems(List.of(items)));
+                .and(ItemSet.ofItems(List.of(items)));
     }
 
     /** Only with their makers' consent, and once their sale is final, which proves that the sender had them. */
@@ -108,9 +108,9 @@ class SuppliedOriginalReader {
         return databases.inTransaction(maker, () -> {
 
             // a random serial without a GTIN would open the stand-in's page on the customer's own domain
-            SerialForm form = serials.adoption(pairs.ref())
-                    .map(list -> new SerialForm(list.withGtin(), list.withGtin() && !list.guessable()))
-                    .orElse(new SerialForm(true, true));
+            SerialListOptions form = serials.adoption(pairs.ref())
+                    .map(list -> new SerialListOptions(list.withGtin(), list.withGtin() && !list.guessable()))
+                    .orElse(new SerialListOptions(true, true));
             return new SupplierLabelAdopter.ForeignLabels(
                     pairs.standInRef(),
                     gtin,
@@ -139,7 +139,7 @@ class SuppliedOriginalReader {
 
     private List<MakersData> data(String ref, int first, int last) {
         List<MakersData> all = new ArrayList<>();
-        for (Run run : Run.within(readModelQueries.runs(ref, first, last), first, last)) {
+        for (ItemStateRun run : ItemStateRun.within(readModelQueries.runs(ref, first, last), first, last)) {
             all.addAll(Collections.nCopies(
                     run.count(),
                     new MakersData(

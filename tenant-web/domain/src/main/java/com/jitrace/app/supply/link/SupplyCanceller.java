@@ -2,9 +2,9 @@ package com.jitrace.app.supply.link;
 
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.recording.EventRecorder;
-import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.goods.supplied.SupplyPairing;
@@ -16,11 +16,11 @@ import com.jitrace.app.organisation.notification.Notifier;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
+import com.jitrace.app.sync.readmodel.ItemRunBuffer;
+import com.jitrace.app.sync.readmodel.ItemRunTable;
+import com.jitrace.app.sync.readmodel.ItemRunTableRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.RunTable;
-import com.jitrace.app.sync.readmodel.RunTableRepository;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
@@ -50,7 +50,7 @@ class SupplyCanceller {
     private final SupplyLinkQueries supplyLinkQueries;
     private final SupplyShipmentRepository supplyShipmentRepository;
     private final ItemEventRepository itemEventRepository;
-    private final RunTableRepository runTableRepository;
+    private final ItemRunTableRepository itemRunTableRepository;
 
     @Inject
     SupplyCanceller(
@@ -63,7 +63,7 @@ class SupplyCanceller {
             SupplyLinkQueries supplyLinkQueries,
             SupplyShipmentRepository supplyShipmentRepository,
             ItemEventRepository itemEventRepository,
-            RunTableRepository runTableRepository) {
+            ItemRunTableRepository itemRunTableRepository) {
         this.codeLookup = codeLookup;
         this.unitOfWork = unitOfWork;
         this.resolver = resolver;
@@ -73,16 +73,16 @@ class SupplyCanceller {
         this.supplyLinkQueries = supplyLinkQueries;
         this.supplyShipmentRepository = supplyShipmentRepository;
         this.itemEventRepository = itemEventRepository;
-        this.runTableRepository = runTableRepository;
+        this.itemRunTableRepository = itemRunTableRepository;
     }
 
     void fail(SupplyShipment shipment, String customer, Function<Texts, String> why) {
         List<SupplyShipmentRepository.SupplyLine> lines =
                 unitOfWork.inTransaction(() -> supplyShipmentRepository.linesOf(shipment));
-        Pieces named = Pieces.ofItems(lines.stream()
+        ItemSet named = ItemSet.ofItems(lines.stream()
                 .map(line -> new BatchItems(line.pairs().ref(), line.pairs().items()))
                 .toList());
-        List<BrandShare> sold = shares(unitOfWork
+        List<SelectionBrandShare> sold = shares(unitOfWork
                 .inTransaction(() -> stillSold(
                         shipment.stage() == SupplyShipment.SupplyStage.SELLING ? named.and(soldBy(shipment)) : named))
                 .without(returnedSinceVoiding(lines)));
@@ -99,8 +99,8 @@ class SupplyCanceller {
     }
 
     /** The chain may have refused the sale because another had sold the same items, which must stand. */
-    private Pieces soldBy(SupplyShipment shipment) {
-        return Pieces.ofItems(shipment.awaitedRows().stream()
+    private ItemSet soldBy(SupplyShipment shipment) {
+        return ItemSet.ofItems(shipment.awaitedRows().stream()
                 .flatMap(row -> outbox.certified(row).stream())
                 .flatMap(row -> row.statements().stream())
                 .flatMap(entry -> entry instanceof Sell sale && sale.goods() instanceof Goods.Loose loose
@@ -111,7 +111,7 @@ class SupplyCanceller {
 
     /** For those of these stand-ins that are in the sender's stock again; repeatable. */
     void takeBack(
-            SupplyShipment shipment, SupplyShipmentRepository.SupplyLine line, Pieces standIns, boolean cameBack) {
+            SupplyShipment shipment, SupplyShipmentRepository.SupplyLine line, ItemSet standIns, boolean cameBack) {
         SupplyPairing pairs = line.pairs();
         BitSet back = unitOfWork
                 .inTransaction(() -> inState(
@@ -121,8 +121,8 @@ class SupplyCanceller {
                 .indices(pairs.standInRef());
         back.andNot(pairs.takenBack());
         if (!back.isEmpty()) {
-            List<BrandShare> sold = shares(unitOfWork
-                    .inTransaction(() -> stillSold(Pieces.of(pairs.ref(), pairs.originalsOf(back))))
+            List<SelectionBrandShare> sold = shares(unitOfWork
+                    .inTransaction(() -> stillSold(ItemSet.of(pairs.ref(), pairs.originalsOf(back))))
                     .without(returnedSinceVoiding(List.of(line))));
             unitOfWork.inTransaction(() -> {
                 supplyShipmentRepository.takeBack(line, back, cameBack);
@@ -133,7 +133,7 @@ class SupplyCanceller {
     }
 
     /** Items of a voided supply can come back without their stand-ins. If they are sold now, that is another sale, which must stand. */
-    private Pieces returnedSinceVoiding(List<SupplyShipmentRepository.SupplyLine> lines) {
+    private ItemSet returnedSinceVoiding(List<SupplyShipmentRepository.SupplyLine> lines) {
         return lines.stream()
                 .map(SupplyShipmentRepository.SupplyLine::pairs)
                 .map(pairs -> unitOfWork.readDatabaseOf(
@@ -141,38 +141,38 @@ class SupplyCanceller {
                         () -> supplyLinkQueries
                                 .voidedAt(pairs)
                                 .map(at -> returnedSince(pairs, at))
-                                .orElse(Pieces.NONE)))
-                .reduce(Pieces.NONE, Pieces::or);
+                                .orElse(ItemSet.NONE)))
+                .reduce(ItemSet.NONE, ItemSet::or);
     }
 
-    private Pieces returnedSince(SupplyPairing pairs, long time) {
-        return Pieces.of(itemEventRepository.near(pairs.ref(), List.of(pairs.span()), Long.MAX_VALUE).stream()
+    private ItemSet returnedSince(SupplyPairing pairs, long time) {
+        return ItemSet.of(itemEventRepository.near(pairs.ref(), List.of(pairs.span()), Long.MAX_VALUE).stream()
                 .filter(step ->
                         step.blockTime() >= time && step.prior().status().equals(ItemState.SOLD))
                 .filter(step ->
                         List.of(Act.RETURN.written(), Act.CORRECT.written()).contains(step.act()))
-                .map(step -> new Pieces.Stretch(step.ref(), new Run.Span(step.first(), step.last())))
+                .map(step -> new ItemSet.Stretch(step.ref(), new ItemStateRun.Span(step.first(), step.last())))
                 .toList());
     }
 
-    Pieces stillSold(Pieces items) {
+    ItemSet stillSold(ItemSet items) {
         return inState(items, state -> state.status().equals(ItemState.SOLD));
     }
 
-    Pieces inState(Pieces items, Predicate<ItemState> wanted) {
-        RunBuffer runs = runTableRepository.buffer(RunTable.READ_MODEL);
+    ItemSet inState(ItemSet items, Predicate<ItemState> wanted) {
+        ItemRunBuffer runs = itemRunTableRepository.buffer(ItemRunTable.READ_MODEL);
         runs.preload(items.items());
-        return Pieces.of(items.stretches().stream()
+        return ItemSet.of(items.stretches().stream()
                 .flatMap(some -> runs.within(some.ref(), some.span()).stream()
                         .filter(run -> wanted.test(run.state()))
-                        .map(run -> new Pieces.Stretch(some.ref(), run.span())))
+                        .map(run -> new ItemSet.Stretch(some.ref(), run.span())))
                 .toList());
     }
 
-    private List<BrandShare> shares(Pieces items) {
+    private List<SelectionBrandShare> shares(ItemSet items) {
         return items.items().stream()
                 .flatMap(some -> resolver
-                        .withoutUnits(unitOfWork.user().organisation(), new Selection.Range(some.batch(), 0, 0))
+                        .withoutUnits(unitOfWork.user().organisation(), new GoodsSelection.Range(some.batch(), 0, 0))
                         .shares()
                         .getFirst()
                         .with(List.of(some))
@@ -181,7 +181,7 @@ class SupplyCanceller {
     }
 
     /** If the chain refuses it, the outbox tells the sender. */
-    private void recordReturn(SupplyShipment shipment, List<BrandShare> sold) {
+    private void recordReturn(SupplyShipment shipment, List<SelectionBrandShare> sold) {
         eventRecorder.write(
                 unitOfWork.user(),
                 eventRecorder.now(Act.RETURN, Optional.of(shipment.where())),

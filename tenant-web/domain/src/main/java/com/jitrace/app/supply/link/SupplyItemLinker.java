@@ -1,15 +1,15 @@
 package com.jitrace.app.supply.link;
 
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.goods.supplied.SupplyLinksChanged;
 import com.jitrace.app.goods.supplied.SupplyPairing;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.hold.StandardWords;
+import com.jitrace.app.supply.hold.StandardHoldReasons;
 import com.jitrace.app.supply.part.StandInIssuer;
 import com.jitrace.app.supply.receiving.PartHoldService;
 import com.jitrace.app.supply.registration.StandInRegistrar;
@@ -52,21 +52,21 @@ class SupplyItemLinker {
     }
 
     /** A part that the customer has sent back is held when it comes again, because its new stand-in has none of the gate's findings. */
-    Optional<Refusal> link(Party supplier, List<SupplyPairing> all) {
-        Pieces again = all.stream()
+    Optional<MovementRefusal> link(Party supplier, List<SupplyPairing> all) {
+        ItemSet again = all.stream()
                 .map(pairs -> unitOfWork.inDatabaseOf(
                         suppliedOriginalReader.batch(pairs.ref()).brand(), () -> {
                             supplyLinkQueries.add(supplier.id(), pairs);
-                            return Pieces.of(
+                            return ItemSet.of(
                                     pairs.standInRef(), supplyLinkQueries.sentBackBefore(supplier.id(), pairs));
                         }))
-                .reduce(Pieces.NONE, Pieces::or);
+                .reduce(ItemSet.NONE, ItemSet::or);
         return standInIssuer.draw(
                 supplier,
                 all.stream()
                         .map(pairs -> suppliedOriginalReader.labels(supplier.tenant(), pairs))
                         .toList(),
-                () -> partHoldService.holdFor(supplier.id(), again, StandardWords.SENT_BACK_BEFORE.stored()));
+                () -> partHoldService.holdFor(supplier.id(), again, StandardHoldReasons.SENT_BACK_BEFORE.stored()));
     }
 
     /** The rows of the customer's outbox. */

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.link;
 
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -44,26 +44,26 @@ class SupplyPermissionService {
         return organisationDirectory.find(supplier.tenant()).orElseThrow().name();
     }
 
-    Optional<Refusal> partnershipRefusal(Party supplier) {
+    Optional<MovementRefusal> partnershipRefusal(Party supplier) {
         return switch (organisationDirectory.hasEnded(supplier.tenant())
                 ? PartnershipState.ENDED
                 : partnershipService.state(supplier)) {
             case ACTIVE -> Optional.empty();
-            case OFFERED -> Optional.of(new Refusal("", "supply.not-accepted"));
-            case ENDED -> Optional.of(new Refusal("", "partners.not-for-shipping"));
+            case OFFERED -> Optional.of(new MovementRefusal("", "supply.not-accepted"));
+            case ENDED -> Optional.of(new MovementRefusal("", "partners.not-for-shipping"));
         };
     }
 
     /** Voiding leaves the customer's records as they are, so their serials are still taken there. */
-    Optional<Refusal> voidedRefusal(Party supplier, List<BatchItems> items) {
+    Optional<MovementRefusal> voidedRefusal(Party supplier, List<BatchItems> items) {
         return items.stream()
                 .filter(some -> origins.wereVoided(some, supplier.tenant()))
                 .findFirst()
-                .map(some -> new Refusal(some.batch(), "supply.voided-items"));
+                .map(some -> new MovementRefusal(some.batch(), "supply.voided-items"));
     }
 
     /** A maker that was never asked is asked now. */
-    List<Refusal> consentRefusals(Party supplier, List<String> refs) {
+    List<MovementRefusal> consentRefusals(Party supplier, List<String> refs) {
         return refs.stream()
                 .distinct()
                 .flatMap(ref -> consentRefusal(supplier, ref).stream())
@@ -72,8 +72,8 @@ class SupplyPermissionService {
     }
 
     /** Goods that are sold on carry the codes of their first maker, so each brand that had them decides. */
-    private Optional<Refusal> consentRefusal(Party supplier, String ref) {
-        List<Refusal> refusals = new ArrayList<>();
+    private Optional<MovementRefusal> consentRefusal(Party supplier, String ref) {
+        List<MovementRefusal> refusals = new ArrayList<>();
         List<IssuedBatch> tiers = origins.withOriginals(ref);
         for (IssuedBatch batch : tiers) {
             SupplyConsentState state = requests.request(
@@ -82,7 +82,7 @@ class SupplyPermissionService {
                     batch.productId(),
                     () -> origins.hasSupplied(supplier.id(), tiers.getFirst(), batch.productId()));
             if (!state.permitsSupplies()) {
-                refusals.add(new Refusal(
+                refusals.add(new MovementRefusal(
                                 batch.gtin().value(),
                                 state.hasEnded() ? "supply.consent-ended" : "supply.needs-consent")
                         .withArguments(organisationDirectory

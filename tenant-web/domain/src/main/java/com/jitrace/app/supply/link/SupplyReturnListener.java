@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.link;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.event.DomainEventListener;
@@ -8,8 +8,8 @@ import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.EntryCertified;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -73,8 +73,8 @@ class SupplyReturnListener implements DomainEventListener {
             // the read model is being rebuilt
             return Result.TRY_LATER;
         }
-        Pieces moved = Pieces.of(databases.readOnly(sender, () -> readModelQueries.stepsOf(entry.entry())).stream()
-                .map(step -> new Pieces.Stretch(step.ref(), new Run.Span(step.first(), step.last())))
+        ItemSet moved = ItemSet.of(databases.readOnly(sender, () -> readModelQueries.stepsOf(entry.entry())).stream()
+                .map(step -> new ItemSet.Stretch(step.ref(), new ItemStateRun.Span(step.first(), step.last())))
                 .toList());
         for (SupplyShipmentRepository.SupplyLine line :
                 databases.readOnly(sender, () -> supplyShipmentRepository.ofStandIns(moved.refs()))) {

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.link;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.WorkOrigin;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -38,7 +38,7 @@ class SupplySenderContext {
         boolean opened = requests.activate();
         try {
             user.actAs(
-                    new SignedIn(
+                    new SignedInUser(
                             shipment.sentBy(),
                             sender.id().value(),
                             shipment.sentByName(),

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.link;
 
-import com.jitrace.app.goods.expected.ItemLists;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.expected.ItemListJoiner;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.goods.supplied.SupplyPairing;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -45,13 +45,13 @@ public class SupplyShipmentRepository {
     }
 
     /** The same items as the sender knows them: with its own in place of their stand-ins. */
-    public Pieces asOwn(Pieces items) {
-        Pieces own = items;
+    public ItemSet asOwn(ItemSet items) {
+        ItemSet own = items;
         for (SupplyLine line : ofStandIns(items.refs())) {
             SupplyPairing pairs = line.pairs();
             BitSet standIns = items.indices(pairs.standInRef());
-            own = own.without(Pieces.of(pairs.standInRef(), standIns))
-                    .or(Pieces.of(pairs.ref(), pairs.originalsOf(standIns)));
+            own = own.without(ItemSet.of(pairs.standInRef(), standIns))
+                    .or(ItemSet.of(pairs.ref(), pairs.originalsOf(standIns)));
         }
         return own;
     }
@@ -90,7 +90,7 @@ public class SupplyShipmentRepository {
         Sql.insert(
                 session,
                 "INSERT INTO supply_line (shipment, ref, items, taken_back)",
-                ItemLists.portions(items).stream()
+                ItemListJoiner.portions(items).stream()
                         .flatMap(List::stream)
                         .map(some ->
                                 List.of(one.id(), some.batch(), some.ranges().toString(), ""))

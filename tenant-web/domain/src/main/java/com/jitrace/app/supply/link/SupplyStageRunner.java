@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.link;
 
 import com.jitrace.app.goods.code.BatchRefGenerator;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.supplied.SupplyPairing;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -70,7 +70,7 @@ class SupplyStageRunner {
         return true;
     }
 
-    private Optional<Refusal> nextStage(SupplyShipment shipment, Party supplier) {
+    private Optional<MovementRefusal> nextStage(SupplyShipment shipment, Party supplier) {
         List<SupplyShipmentRepository.SupplyLine> lines =
                 unitOfWork.inTransaction(() -> supplyShipmentRepository.linesOf(shipment));
         List<SupplyPairing> all =
@@ -86,7 +86,7 @@ class SupplyStageRunner {
     }
 
     /** The codes leave here, so the rights are checked once more. */
-    private Optional<Refusal> link(SupplyShipment shipment, Party supplier, List<SupplyPairing> all) {
+    private Optional<MovementRefusal> link(SupplyShipment shipment, Party supplier, List<SupplyPairing> all) {
         List<String> batches = all.stream().map(SupplyPairing::ref).toList();
         return permissions
                 .partnershipRefusal(supplier)
@@ -100,16 +100,17 @@ class SupplyStageRunner {
     }
 
     /** Until the items are linked, their sale can be corrected like any other. */
-    private Optional<Refusal> takenBack(List<SupplyPairing> all) {
-        Pieces items = Pieces.ofItems(all.stream()
+    private Optional<MovementRefusal> takenBack(List<SupplyPairing> all) {
+        ItemSet items = ItemSet.ofItems(all.stream()
                 .map(pairs -> new BatchItems(pairs.ref(), pairs.items()))
                 .toList());
         return unitOfWork.inTransaction(() -> supplyCanceller.stillSold(items)).count() == items.count()
                 ? Optional.empty()
-                : Optional.of(new Refusal("", "supply.taken-back"));
+                : Optional.of(new MovementRefusal("", "supply.taken-back"));
     }
 
-    private Optional<Refusal> nameStandIns(SupplyShipment shipment, List<SupplyShipmentRepository.SupplyLine> lines) {
+    private Optional<MovementRefusal> nameStandIns(
+            SupplyShipment shipment, List<SupplyShipmentRepository.SupplyLine> lines) {
         List<String> unused = Stream.generate(batchRefGenerator::unusedRef)
                 .distinct()
                 .limit(lines.size())
@@ -123,17 +124,17 @@ class SupplyStageRunner {
         });
     }
 
-    private Optional<Refusal> register(SupplyShipment shipment, List<SupplyPairing> all) {
+    private Optional<MovementRefusal> register(SupplyShipment shipment, List<SupplyPairing> all) {
         List<Long> rows = new ArrayList<>();
         for (SupplyPairing pairs : all) {
             if (!rows.addAll(supplyItemLinker.register(pairs, shipment.where()))) {
-                return Optional.of(new Refusal("", "part.not-authorised-now"));
+                return Optional.of(new MovementRefusal("", "part.not-authorised-now"));
             }
         }
         return reach(shipment, SupplyStage.REGISTERING, rows);
     }
 
-    private Optional<Refusal> reach(SupplyShipment shipment, SupplyStage next, List<Long> awaited) {
+    private Optional<MovementRefusal> reach(SupplyShipment shipment, SupplyStage next, List<Long> awaited) {
         unitOfWork.inTransaction(() -> supplyShipmentRepository.advance(shipment, next, awaited));
         return Optional.empty();
     }

@@ -1,19 +1,19 @@
 package com.jitrace.app.supply.link;
 
-import com.jitrace.app.goods.expected.ItemLists;
+import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.ManufacturerSupplies;
-import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.recording.AuthorisationChoice;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.recording.AuthorisationChooser;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.part.ApprovedSources;
+import com.jitrace.app.supply.part.ApprovedSourceChecker;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Goods;
@@ -32,9 +32,9 @@ import java.util.stream.Stream;
 class SupplyStarter implements ManufacturerSupplies {
     private final UnitOfWork unitOfWork;
     private final SupplyPermissionService permissions;
-    private final ApprovedSources sources;
+    private final ApprovedSourceChecker approvedSourceChecker;
     private final SuppliedOriginalReader suppliedOriginalReader;
-    private final AuthorisationChoice authorisations;
+    private final AuthorisationChooser authorisationChooser;
     private final WorkRunner runner;
     private final SupplyShipmentRepository supplyShipmentRepository;
 
@@ -42,51 +42,53 @@ class SupplyStarter implements ManufacturerSupplies {
     SupplyStarter(
             UnitOfWork unitOfWork,
             SupplyPermissionService permissions,
-            ApprovedSources sources,
+            ApprovedSourceChecker approvedSourceChecker,
             SuppliedOriginalReader suppliedOriginalReader,
-            AuthorisationChoice authorisations,
+            AuthorisationChooser authorisationChooser,
             WorkRunner runner,
             SupplyShipmentRepository supplyShipmentRepository) {
         this.unitOfWork = unitOfWork;
         this.permissions = permissions;
-        this.sources = sources;
+        this.approvedSourceChecker = approvedSourceChecker;
         this.suppliedOriginalReader = suppliedOriginalReader;
-        this.authorisations = authorisations;
+        this.authorisationChooser = authorisationChooser;
         this.runner = runner;
         this.supplyShipmentRepository = supplyShipmentRepository;
     }
 
     @Override
     public boolean hasApprovedSources(Party supplier) {
-        return !sources.gtins(supplier).isEmpty();
+        return !approvedSourceChecker.gtins(supplier).isEmpty();
     }
 
     @Override
-    public List<Refusal> refusals(Action.Supply supply, PlaceInput where, List<BatchItems> items) {
+    public List<MovementRefusal> refusals(Action.Supply supply, PlaceInput where, List<BatchItems> items) {
         Party supplier = permissions.supplier(supply);
-        Optional<Refusal> noPartnership = permissions.partnershipRefusal(supplier);
+        Optional<MovementRefusal> noPartnership = permissions.partnershipRefusal(supplier);
         if (noPartnership.isPresent()) {
             return List.of(noPartnership.get());
         }
-        List<Refusal> refusals = new ArrayList<>();
+        List<MovementRefusal> refusals = new ArrayList<>();
         items.stream()
                 .collect(Collectors.groupingBy(
                         some -> suppliedOriginalReader.printedGtin(some.batch()), TreeMap::new, Collectors.toList()))
-                .forEach((gtin, some) -> sources.refusalInOwnTransaction(supplier, gtin, ItemLists.count(some))
-                        .or(() -> sources.find(supplier, gtin)
+                .forEach((gtin, some) -> approvedSourceChecker
+                        .refusalInOwnTransaction(supplier, gtin, ItemListJoiner.count(some))
+                        .or(() -> approvedSourceChecker
+                                .find(supplier, gtin)
                                 .flatMap(part -> unauthorised(
                                         where,
-                                        new BrandShare(
+                                        new SelectionBrandShare(
                                                 supplier,
                                                 false,
                                                 new Goods.Loose(some),
                                                 Set.of(part.productId()),
-                                                ItemLists.count(some)))))
+                                                ItemListJoiner.count(some)))))
                         .ifPresent(refusals::add));
         items.stream()
                 .flatMap(some -> suppliedOriginalReader.held(some).stretches().stream())
-                .map(some -> new Refusal(
-                        NamedGoods.items(
+                .map(some -> new MovementRefusal(
+                        ItemRangeOrUnit.items(
                                         some.ref(),
                                         some.span().first(),
                                         some.span().last())
@@ -101,17 +103,17 @@ class SupplyStarter implements ManufacturerSupplies {
                 : refusals;
     }
 
-    private Optional<Refusal> unauthorised(PlaceInput where, BrandShare parts) {
+    private Optional<MovementRefusal> unauthorised(PlaceInput where, SelectionBrandShare parts) {
         return unitOfWork.readDatabaseOf(
                 parts.party().organisation(),
                 () -> Stream.of(Act.COMMISSION, Act.SHIP)
-                        .flatMap(act -> authorisations.refusal(act, Optional.of(where), parts).stream())
+                        .flatMap(act -> authorisationChooser.refusal(act, Optional.of(where), parts).stream())
                         .findFirst());
     }
 
     @Override
     public void begin(Action.Supply supply, PlaceInput where, List<BatchItems> items, List<Long> sale) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         supplyShipmentRepository.add(
                 new SupplyShipment(
                         unitOfWork.newId(),
@@ -123,7 +125,7 @@ class SupplyStarter implements ManufacturerSupplies {
                         who.accountId(),
                         who.displayName(),
                         unitOfWork.now(),
-                        ItemLists.count(items),
+                        ItemListJoiner.count(items),
                         SupplyShipment.SupplyStage.SELLING,
                         SupplyShipmentRepository.written(sale),
                         "",

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.link;
 
 import com.jitrace.app.organisation.background.BackgroundWork;
-import com.jitrace.app.organisation.background.NextTurn;
+import com.jitrace.app.organisation.background.NextWorkTurn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.background.WorkTurn;
@@ -63,7 +63,7 @@ class SupplyWorker implements BackgroundWork, ScheduledTask {
     }
 
     @Override
-    public NextTurn takeTurn(WorkTurn turn) {
+    public NextWorkTurn takeTurn(WorkTurn turn) {
         boolean moved = false;
         for (SupplyShipmentRepository.SupplyLine line : read(turn, SupplyShipmentRepository::toUnlink)) {
             moved |= attempt(turn, () -> {
@@ -80,11 +80,12 @@ class SupplyWorker implements BackgroundWork, ScheduledTask {
                                     one, () -> supplyStageRunner.advance(one, supplySenderContext.party(one))));
         }
         if (moved || !read(turn, SupplyShipmentRepository::hasWork)) {
-            return NextTurn.atOnceIf(moved);
+            return NextWorkTurn.atOnceIf(moved);
         }
         long age = unitOfWork.now()
                 - open.stream().mapToLong(SupplyShipment::sentAt).max().orElse(0);
-        return NextTurn.after(Duration.ofMillis(Math.clamp(age / AGE_PER_PAUSE, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX)));
+        return NextWorkTurn.after(
+                Duration.ofMillis(Math.clamp(age / AGE_PER_PAUSE, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX)));
     }
 
     /** One customer's failing database must not hold up the supplies to others. */

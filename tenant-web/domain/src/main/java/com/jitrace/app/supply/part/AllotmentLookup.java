@@ -61,14 +61,14 @@ public class AllotmentLookup {
     }
 
     /** Codes drawn from the allotment, without orders that were given up or refused by the chain. */
-    long drawn(Allotment allotment) {
+    long drawn(CodeAllotment allotment) {
         return reserving.held(partDrawRepository.draws(allotment).stream()
                 .map(DrawnBatch::ref)
                 .toList());
     }
 
     /** How many codes can still be drawn. */
-    public long left(Allotment allotment) {
+    public long left(CodeAllotment allotment) {
         return Math.max(0, allotment.granted() - drawn(allotment));
     }
 
@@ -77,7 +77,7 @@ public class AllotmentLookup {
         reserving.alone();
     }
 
-    AllotmentService.Row row(Allotment allotment) {
+    AllotmentService.Row row(CodeAllotment allotment) {
         return new AllotmentService.Row(
                 allotment.partyId(),
                 partnershipRepository.nameOf(allotment.partyId()).orElse(""),
@@ -89,7 +89,7 @@ public class AllotmentLookup {
                 allotment.hasMarks());
     }
 
-    SupplierPartService.Drawn batch(Party party, Allotment allotment, DrawnBatch draw) {
+    SupplierPartService.Drawn batch(Party party, CodeAllotment allotment, DrawnBatch draw) {
         CodeBatch batch = codeBatchRepository.find(draw.ref()).orElse(null);
         return new SupplierPartService.Drawn(
                 party.id(),
@@ -109,7 +109,7 @@ public class AllotmentLookup {
     }
 
     /** The supplier's allotment for which this GTIN is approved. */
-    Optional<Allotment> withSource(String party, String gtin) {
+    Optional<CodeAllotment> withSource(String party, String gtin) {
         return partAllotmentRepository.ofParty(party).stream()
                 .filter(one -> one.sources().contains(gtin))
                 .findFirst();

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -80,15 +80,15 @@ public class AllotmentService {
     /**
      * What is empty stays as it is.
      *
-     * @param sources typed GTINs, which replace {@link Allotment#sources}
-     * @param marks see {@link Allotment#hasMarks}
+     * @param sources typed GTINs, which replace {@link CodeAllotment#sources}
+     * @param marks see {@link CodeAllotment#hasMarks}
      */
     public Outcome grant(
             String party, String product, long codes, Optional<List<String>> sources, Optional<Boolean> marks) {
         if (codes < 0 || codes > CODES_MAX) {
             return new NotGranted("part.allot-count", String.format("%,d", CODES_MAX));
         }
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         if (sources.orElse(List.of()).size() > SOURCES_MAX) {
             return new NotGranted("supply.too-many-sources", String.valueOf(SOURCES_MAX));
         }
@@ -115,7 +115,7 @@ public class AllotmentService {
     private record Wish(
             String party, String product, long codes, Optional<List<String>> sources, Optional<Boolean> marks) {}
 
-    private Outcome grant(SignedIn who, Wish wish) {
+    private Outcome grant(SignedInUser who, Wish wish) {
         Optional<PartNumber> number = partRepository.number(wish.product());
         if (number.isEmpty() || !partnershipRepository.ids().contains(wish.party())) {
             return new NotGranted("part.unknown", "");
@@ -126,9 +126,9 @@ public class AllotmentService {
         if (wish.codes() > 0 && !supplierAuthorisationChecker.covers(wish.party(), wish.product())) {
             return new NotGranted("part.not-authorised", "");
         }
-        Allotment allotment = partAllotmentRepository
+        CodeAllotment allotment = partAllotmentRepository
                 .find(wish.party(), wish.product())
-                .orElseGet(() -> new Allotment(unitOfWork.newId(), wish.party(), wish.product()));
+                .orElseGet(() -> new CodeAllotment(unitOfWork.newId(), wish.party(), wish.product()));
         long drawn = allotmentLookup.drawn(allotment);
         if (wish.codes() < drawn) {
             return new NotGranted("part.allot-drawn", String.format("%,d", drawn));

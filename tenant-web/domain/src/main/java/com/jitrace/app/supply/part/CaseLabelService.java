@@ -6,7 +6,7 @@ import com.jitrace.app.goods.label.logistic.LogisticUnit;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -94,7 +94,7 @@ public class CaseLabelService {
     }
 
     private List<LogisticUnit> named(String ref, List<CaseLabel> cases) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         String gtin = codeLookup.findBatch(ref).orElseThrow().gtin().value();
         String part = supplierPartService.drawn().stream()
                 .filter(one -> one.ref().equals(ref))

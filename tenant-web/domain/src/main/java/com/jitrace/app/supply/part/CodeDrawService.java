@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -107,12 +107,12 @@ public class CodeDrawService {
         if (count < 1 || count > CODES_MAX) {
             return new NotDrawn("part.draw-count", String.format("%,d", CODES_MAX));
         }
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         Optional<Party> own = own(party);
-        Optional<SignedIn> granter = own.flatMap(mine -> unitOfWork
+        Optional<SignedInUser> granter = own.flatMap(mine -> unitOfWork
                 .inDatabaseOf(
                         mine.tenant(),
-                        () -> partAllotmentRepository.find(mine.id(), product).map(Allotment::grantedBy))
+                        () -> partAllotmentRepository.find(mine.id(), product).map(CodeAllotment::grantedBy))
                 .flatMap(accountService::byId));
         if (own.isEmpty() || granter.isEmpty()) {
             return new NotDrawn("part.unknown", "");
@@ -120,7 +120,7 @@ public class CodeDrawService {
         String ref = batchRefGenerator.unusedRef();
         return unitOfWork.inDatabaseOf(own.get().tenant(), () -> {
             reserving.alone();
-            Optional<Allotment> allotment = partAllotmentRepository.find(party, product);
+            Optional<CodeAllotment> allotment = partAllotmentRepository.find(party, product);
             if (allotment.isEmpty() || !supplierAuthorisationChecker.covers(party, product)) {
                 return new NotDrawn("part.not-authorised-now", "");
             }
@@ -144,7 +144,7 @@ public class CodeDrawService {
     /** The list of a batch that the signed-in supplier drew. Each download is recorded on both sides, and their number is limited. */
     public Fetch fetch(String ref) {
         RequestOrigin.requireRecentFactor();
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         for (Party party : organisationDirectory.parties(who.organisation(), PartyScope.NOT_DECLINED)) {
             if (!party.tenant().equals(party.organisation())) {
                 BaseUrl address = codeListWriter.address(party.tenant());
@@ -160,9 +160,9 @@ public class CodeDrawService {
         return new Unknown();
     }
 
-    private Fetch fetch(SignedIn who, Party party, String ref, BaseUrl address) {
+    private Fetch fetch(SignedInUser who, Party party, String ref, BaseUrl address) {
         DrawnBatch draw = partDrawRepository.lock(ref).orElse(null);
-        Optional<Allotment> mine = partAllotmentRepository.ofParty(party.id()).stream()
+        Optional<CodeAllotment> mine = partAllotmentRepository.ofParty(party.id()).stream()
                 .filter(allotment -> draw != null && allotment.id().equals(draw.allotmentId()))
                 .findAny();
         if (draw == null || mine.isEmpty() || !draw.isPrinted()) {

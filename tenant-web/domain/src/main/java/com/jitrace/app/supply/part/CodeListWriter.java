@@ -10,7 +10,7 @@ import com.jitrace.app.goods.code.CodeRevealService.CodePurpose;
 import com.jitrace.app.goods.code.CodeRevealService.RevealedCodes;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.LabelAddressFinder;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.chain.merkle.Hash;
@@ -54,7 +54,7 @@ class CodeListWriter {
      *
      * @param who the user who gets the list; the entry names the organisation if it is another one
      */
-    Optional<String> write(Party supplier, String ref, SignedIn who, BaseUrl baseUrl) {
+    Optional<String> write(Party supplier, String ref, SignedInUser who, BaseUrl baseUrl) {
         CodeBatch batch = codeBatchRepository.find(ref).orElse(null);
         if (batch == null || batch.count() > CODES_MAX) {
             return Optional.empty();
@@ -64,7 +64,7 @@ class CodeListWriter {
                 .map(codes -> write(codes, who, baseUrl));
     }
 
-    private String write(RevealedCodes codes, SignedIn who, BaseUrl baseUrl) {
+    private String write(RevealedCodes codes, SignedInUser who, BaseUrl baseUrl) {
         IssuedBatch batch = codes.batch();
         String gtin = batch.gtin().value();
         StringBuilder out = new StringBuilder(HEADER);

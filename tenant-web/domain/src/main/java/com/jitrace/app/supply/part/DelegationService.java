@@ -2,7 +2,7 @@ package com.jitrace.app.supply.part;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -71,7 +71,7 @@ public class DelegationService {
 
     /** Delegates a part of an authorisation that the signed-in supplier was given. */
     public Outcome delegate(String parent, String toParty, Scope scope) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         Optional<CertifiedAuthorisation> above =
                 all().stream().filter(auth -> auth.id().equals(parent)).findFirst();
         Optional<Party> own = above.flatMap(

@@ -18,26 +18,27 @@ public class PartAllotmentRepository {
         this.session = session;
     }
 
-    List<Allotment> all() {
-        return session.createQuery("from Allotment a order by a.productId, a.partyId", Allotment.class)
+    List<CodeAllotment> all() {
+        return session.createQuery("from CodeAllotment a order by a.productId, a.partyId", CodeAllotment.class)
                 .list();
     }
 
-    List<Allotment> ofParty(String party) {
-        return session.createQuery("from Allotment a where a.partyId = :party order by a.productId", Allotment.class)
+    List<CodeAllotment> ofParty(String party) {
+        return session.createQuery(
+                        "from CodeAllotment a where a.partyId = :party order by a.productId", CodeAllotment.class)
                 .setParameter("party", party)
                 .list();
     }
 
-    public Optional<Allotment> find(String party, String product) {
+    public Optional<CodeAllotment> find(String party, String product) {
         return session.createQuery(
-                        "from Allotment a where a.partyId = :party and a.productId = :product", Allotment.class)
+                        "from CodeAllotment a where a.partyId = :party and a.productId = :product", CodeAllotment.class)
                 .setParameter("party", party)
                 .setParameter("product", product)
                 .uniqueResultOptional();
     }
 
-    void insert(Allotment allotment) {
+    void insert(CodeAllotment allotment) {
         session.persist(allotment);
     }
 

@@ -19,7 +19,7 @@ public class PartDrawRepository {
         this.session = session;
     }
 
-    public List<DrawnBatch> draws(Allotment allotment) {
+    public List<DrawnBatch> draws(CodeAllotment allotment) {
         return session.createQuery(
                         "from DrawnBatch d where d.allotmentId = :allotment order by d.drawnAt desc", DrawnBatch.class)
                 .setParameter("allotment", allotment.id())
@@ -27,7 +27,7 @@ public class PartDrawRepository {
     }
 
     /** Counts a batch that the manufacturer has issued for the supplier; under {@link #lock}. */
-    public void addDraw(Allotment allotment, String ref, int count, String account, long now) {
+    public void addDraw(CodeAllotment allotment, String ref, int count, String account, long now) {
         session.persist(new DrawnBatch(ref, allotment.id(), count, account, now));
     }
 

@@ -2,9 +2,9 @@ package com.jitrace.app.supply.part;
 
 import com.jitrace.app.label.Barcode;
 import com.jitrace.app.label.LabelElement;
-import com.jitrace.app.label.PageGrid;
+import com.jitrace.app.label.LabelPageGrid;
+import com.jitrace.app.label.LabelTypesetter;
 import com.jitrace.app.label.PdfLabels;
-import com.jitrace.app.label.Typesetter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,7 +21,7 @@ public record PartLabel(String link, String code, List<String> lines) {
     /** A file is put together in memory. */
     public static final int LABELS_PER_FILE_MAX = 2_400;
 
-    private static final PageGrid GRID = PageGrid.a4(3, 8, 70, 37.125, 70);
+    private static final LabelPageGrid GRID = LabelPageGrid.a4(3, 8, 70, 37.125, 70);
     private static final double MARGIN_MM = 5.5;
     private static final double SYMBOL_MM = 22;
     private static final double GAP_MM = 3;
@@ -34,7 +34,7 @@ public record PartLabel(String link, String code, List<String> lines) {
 
     static byte[] pdf(List<PartLabel> labels) {
         ByteArrayOutputStream pdf = new ByteArrayOutputStream();
-        try (Typesetter typesetter = new Typesetter()) {
+        try (LabelTypesetter typesetter = new LabelTypesetter()) {
             PdfLabels.write(
                     GRID,
                     List.of(),
@@ -46,7 +46,7 @@ public record PartLabel(String link, String code, List<String> lines) {
         return pdf.toByteArray();
     }
 
-    private List<LabelElement> figures(Typesetter typesetter) {
+    private List<LabelElement> figures(LabelTypesetter typesetter) {
         Barcode.Qr symbol = new Barcode.Qr(link);
         List<LabelElement> figures = new ArrayList<>(List.of(new LabelElement.Symbol(
                 MARGIN_MM, (GRID.height() - SYMBOL_MM) / 2, SYMBOL_MM / symbol.widthModules(), symbol)));

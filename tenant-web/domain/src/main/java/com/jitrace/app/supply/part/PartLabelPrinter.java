@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -28,7 +28,7 @@ public class PartLabelPrinter {
     private final LabelAddressFinder labelAddressFinder;
     private final SupplierPartService supplierPartService;
     private final SecurityLog log;
-    private final MakerQueries makerQueries;
+    private final PartMakerQueries partMakerQueries;
 
     @Inject
     PartLabelPrinter(
@@ -37,13 +37,13 @@ public class PartLabelPrinter {
             LabelAddressFinder labelAddressFinder,
             SupplierPartService supplierPartService,
             SecurityLog log,
-            MakerQueries makerQueries) {
+            PartMakerQueries partMakerQueries) {
         this.unitOfWork = unitOfWork;
         this.codeRevealService = codeRevealService;
         this.labelAddressFinder = labelAddressFinder;
         this.supplierPartService = supplierPartService;
         this.log = log;
-        this.makerQueries = makerQueries;
+        this.partMakerQueries = partMakerQueries;
     }
 
     /** Empty unless the signed-in supplier has drawn the batch, is still authorised, and the batch has this index. */
@@ -64,7 +64,7 @@ public class PartLabelPrinter {
     }
 
     private Optional<byte[]> print(String ref, int first, String part, String maker) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         IssuedBatch batch = codeRevealService.findBatch(ref).orElseThrow();
         int end = Math.min(batch.batchCount(), first + PartLabel.LABELS_PER_FILE_MAX);
         BaseUrl address = labelAddressFinder.of(batch.brand());
@@ -74,7 +74,7 @@ public class PartLabelPrinter {
                 .map(codes -> {
                     NavigableMap<Integer, PartRecordEntry> records = new TreeMap<>();
                     unitOfWork
-                            .inTransaction(() -> makerQueries.records(ref))
+                            .inTransaction(() -> partMakerQueries.records(ref))
                             .forEach(one -> records.put(one.first(), one));
                     log.record(who, SecurityEvent.Kind.EXPORT, ref + ".pdf");
                     return PartLabel.pdf(IntStream.range(first, end)

@@ -1,12 +1,12 @@
 package com.jitrace.app.supply.part;
 
 import com.jitrace.app.goods.code.IssuedBatch;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.packing.CaseFiller;
 import com.jitrace.app.goods.packing.CasePackingService;
 import com.jitrace.app.goods.recording.PartCommissioner;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -35,7 +35,7 @@ public class PartPackingService {
      *
      * @param each parts in a case; the last case may have fewer
      */
-    public CasePackingService.Outcome pack(Selection.Range parts, int each, Optional<PlaceInput> where) {
+    public CasePackingService.Outcome pack(GoodsSelection.Range parts, int each, Optional<PlaceInput> where) {
         Optional<IssuedBatch> batch = partCommissioner.findBatch(user.required().organisation(), parts.ref());
         if (batch.isEmpty()
                 || parts.first() < 0
@@ -50,6 +50,6 @@ public class PartPackingService {
     }
 
     private static CasePackingService.Outcome refused(String code) {
-        return new CasePackingService.Stopped(List.of(new Refusal("", code)));
+        return new CasePackingService.Stopped(List.of(new MovementRefusal("", code)));
     }
 }

@@ -6,7 +6,7 @@ import com.jitrace.app.goods.media.MediaFileFinder;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.supply.specification.Specification;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -61,7 +61,7 @@ public class SpecificationService {
 
     /** Writes the next version of a part number's specification; the first one makes the product a part number. */
     public Outcome specify(String product, TracingMode tracing, Specification specification) {
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         return databases.inTransaction(who.organisation(), () -> {
             if (productRepository.find(product).isEmpty()) {
                 return new UnknownProduct();

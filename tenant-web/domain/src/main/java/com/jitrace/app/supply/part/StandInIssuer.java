@@ -3,11 +3,11 @@ package com.jitrace.app.supply.part;
 import com.jitrace.app.goods.adoption.SupplierLabelAdopter;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.code.CodeBatchRepository;
-import com.jitrace.app.goods.expected.ItemLists;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.expected.ItemListJoiner;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RefusalRollbackException;
-import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -27,7 +27,7 @@ import java.util.Optional;
 @ApplicationScoped
 public class StandInIssuer {
     private final UnitOfWork unitOfWork;
-    private final ApprovedSources sources;
+    private final ApprovedSourceChecker approvedSourceChecker;
     private final AllotmentLookup allotmentLookup;
     private final SupplierLabelAdopter supplierLabelAdopter;
 
@@ -40,7 +40,7 @@ public class StandInIssuer {
     @Inject
     StandInIssuer(
             UnitOfWork unitOfWork,
-            ApprovedSources sources,
+            ApprovedSourceChecker approvedSourceChecker,
             AllotmentLookup allotmentLookup,
             SupplierLabelAdopter supplierLabelAdopter,
             Outbox outbox,
@@ -49,7 +49,7 @@ public class StandInIssuer {
             PartDrawRepository partDrawRepository,
             BatchQueries batchQueries) {
         this.unitOfWork = unitOfWork;
-        this.sources = sources;
+        this.approvedSourceChecker = approvedSourceChecker;
         this.allotmentLookup = allotmentLookup;
         this.supplierLabelAdopter = supplierLabelAdopter;
 
@@ -65,11 +65,12 @@ public class StandInIssuer {
      *
      * @param alongside runs once, in the manufacturer's transaction
      */
-    public Optional<Refusal> draw(
+    public Optional<MovementRefusal> draw(
             Party supplier, List<SupplierLabelAdopter.ForeignLabels> batches, Runnable alongside) {
-        Map<String, SignedIn> issuers = new HashMap<>();
-        batches.forEach(
-                one -> sources.issuer(supplier, one.gtin()).ifPresent(issuer -> issuers.put(one.gtin(), issuer)));
+        Map<String, SignedInUser> issuers = new HashMap<>();
+        batches.forEach(one -> approvedSourceChecker
+                .issuer(supplier, one.gtin())
+                .ifPresent(issuer -> issuers.put(one.gtin(), issuer)));
         supplierLabelAdopter.prepare(supplier.tenant());
         try {
             return unitOfWork.inDatabaseOf(supplier.tenant(), () -> {
@@ -85,19 +86,21 @@ public class StandInIssuer {
         }
     }
 
-    private void draw(Party supplier, SupplierLabelAdopter.ForeignLabels labels, Optional<SignedIn> granter) {
-        sources.refusal(supplier, labels.gtin(), labels.texts().size()).ifPresent(refusal -> {
-            throw new RefusalRollbackException(List.of(refusal));
-        });
-        SignedIn issuer =
-                granter.orElseThrow(() -> new RefusalRollbackException(List.of(new Refusal("", "supply.grant-again"))));
-        Allotment allotment =
+    private void draw(Party supplier, SupplierLabelAdopter.ForeignLabels labels, Optional<SignedInUser> granter) {
+        approvedSourceChecker
+                .refusal(supplier, labels.gtin(), labels.texts().size())
+                .ifPresent(refusal -> {
+                    throw new RefusalRollbackException(List.of(refusal));
+                });
+        SignedInUser issuer = granter.orElseThrow(
+                () -> new RefusalRollbackException(List.of(new MovementRefusal("", "supply.grant-again"))));
+        CodeAllotment allotment =
                 allotmentLookup.withSource(supplier.id(), labels.gtin()).orElseThrow();
         supplierLabelAdopter
                 .adopt(issuer, productRepository.find(allotment.productId()).orElseThrow(), supplier.id(), labels)
                 .ifPresent(fault -> {
                     throw new RefusalRollbackException(
-                            List.of(new Refusal("", fault.why().key())
+                            List.of(new MovementRefusal("", fault.why().key())
                                     .withArguments(fault.why().arguments().toArray())));
                 });
         partDrawRepository.insert(new DrawnBatch(
@@ -123,10 +126,10 @@ public class StandInIssuer {
     public void cancel(Party supplier, String ref, BitSet standIns) {
         unitOfWork.inDatabaseOf(supplier.tenant(), () -> {
             allotmentLookup.lock();
-            Pieces open = Pieces.of(ref, supplierLabelAdopter.forget(supplier.tenant(), ref, standIns));
+            ItemSet open = ItemSet.of(ref, supplierLabelAdopter.forget(supplier.tenant(), ref, standIns));
             batchQueries
                     .findBatch(ref)
-                    .ifPresent(batch -> ItemLists.portions(open.items())
+                    .ifPresent(batch -> ItemListJoiner.portions(open.items())
                             .forEach(some -> outbox.addAgain(
                                     supplier.tenant(),
                                     batch.brand(),

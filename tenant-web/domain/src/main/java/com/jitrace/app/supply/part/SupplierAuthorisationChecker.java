@@ -56,14 +56,14 @@ public class SupplierAuthorisationChecker {
     }
 
     /** The specifications that a supplier may read, newest first: without an authorisation in force, none that was written after its last one. */
-    List<SpecificationVersion> readableVersions(Allotment allotment) {
+    List<SpecificationVersion> readableVersions(CodeAllotment allotment) {
         long until = covers(allotment.partyId(), allotment.productId()) ? Long.MAX_VALUE : lastTrusted(allotment);
         return partRepository.versions(allotment.productId()).stream()
                 .filter(version -> version.writtenAt() <= until)
                 .toList();
     }
 
-    private long lastTrusted(Allotment allotment) {
+    private long lastTrusted(CodeAllotment allotment) {
         Map<String, CertifiedAuthorisation> all = readModelQueries.authorisations().stream()
                 .collect(Collectors.toMap(CertifiedAuthorisation::id, auth -> auth));
         return all.values().stream()

@@ -139,7 +139,7 @@ public class SupplierPartService {
                 .toList();
     }
 
-    private Optional<Part> part(Allotment allotment) {
+    private Optional<Part> part(CodeAllotment allotment) {
         String product = allotment.productId();
 
         return supplierAuthorisationChecker.readableVersions(allotment).stream()

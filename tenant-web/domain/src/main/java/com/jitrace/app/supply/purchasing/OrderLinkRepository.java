@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.purchasing;
 
-import com.jitrace.app.organisation.grantor.Grantor;
-import com.jitrace.app.organisation.grantor.GrantorFactQueries;
+import com.jitrace.app.organisation.grantor.AccessGrantor;
+import com.jitrace.app.organisation.grantor.GrantorColumnQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -18,8 +18,8 @@ public class OrderLinkRepository {
             return new PartOrder.Key(partyId, productId, number);
         }
 
-        Grantor grantor() {
-            return new Grantor(accountId, generation, keyLine);
+        AccessGrantor grantor() {
+            return new AccessGrantor(accountId, generation, keyLine);
         }
     }
 
@@ -30,18 +30,18 @@ public class OrderLinkRepository {
         this.session = session;
     }
 
-    void replace(PartOrder.Key order, String tokenHash, long validUntil, Grantor grantor) {
+    void replace(PartOrder.Key order, String tokenHash, long validUntil, AccessGrantor grantor) {
         Sql.of(
                         "REPLACE INTO part_order_link (party_id, product_id, number, token_hash, valid_until, "
-                                + GrantorFactQueries.COLUMNS + ") VALUES (?, ?)",
+                                + GrantorColumnQueries.COLUMNS + ") VALUES (?, ?)",
                         List.of(order.party(), order.product(), order.number(), tokenHash, validUntil),
-                        GrantorFactQueries.values(grantor))
+                        GrantorColumnQueries.values(grantor))
                 .execute(session);
     }
 
     Optional<StoredLink> find(String tokenHash, long now, int uploadsMax) {
         return Sql.of(
-                        "SELECT party_id, product_id, number, " + GrantorFactQueries.COLUMNS
+                        "SELECT party_id, product_id, number, " + GrantorColumnQueries.COLUMNS
                                 + " FROM part_order_link WHERE token_hash = ? AND valid_until > ? AND uploads < ?",
                         tokenHash,
                         now,

@@ -4,11 +4,11 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.organisation.credential.SecretTokens;
-import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.registration.SheetTarget;
-import com.jitrace.app.supply.registration.SheetTargetFinder;
+import com.jitrace.app.supply.registration.SupplierSheetTarget;
+import com.jitrace.app.supply.registration.SupplierSheetTargetFinder;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -37,12 +37,12 @@ public class OrderLinkService {
     public record NewLink(SecretText path, long expires) {}
 
     /** What the holder of a link may know. */
-    public record OpenLink(String tokenHash, String customer, PartOrder order, SheetTarget target) {}
+    public record OpenLink(String tokenHash, String customer, PartOrder order, SupplierSheetTarget target) {}
 
     private final UnitOfWork unitOfWork;
     private final OrderLinkRepository links;
     private final PartOrderService partOrderService;
-    private final SheetTargetFinder targets;
+    private final SupplierSheetTargetFinder supplierSheetTargetFinder;
     private final OrderLinkUserContext orderLinkUserContext;
     private final RandomGenerator random;
 
@@ -51,13 +51,13 @@ public class OrderLinkService {
             UnitOfWork unitOfWork,
             OrderLinkRepository links,
             PartOrderService partOrderService,
-            SheetTargetFinder targets,
+            SupplierSheetTargetFinder supplierSheetTargetFinder,
             OrderLinkUserContext orderLinkUserContext,
             RandomGenerator random) {
         this.unitOfWork = unitOfWork;
         this.links = links;
         this.partOrderService = partOrderService;
-        this.targets = targets;
+        this.supplierSheetTargetFinder = supplierSheetTargetFinder;
         this.orderLinkUserContext = orderLinkUserContext;
         this.random = random;
     }
@@ -67,11 +67,13 @@ public class OrderLinkService {
     public Optional<NewLink> create(PartOrder.Key key) {
         return partOrderService
                 .findOpen(key)
-                .filter(order -> targets.find(key.party(), key.product()).isPresent())
+                .filter(order -> supplierSheetTargetFinder
+                        .find(key.party(), key.product())
+                        .isPresent())
                 .map(order -> {
                     String token = orderLinkUserContext.brandParty() + SecretTokens.random(random);
                     long until = unitOfWork.now() + VALID_MAX.toMillis();
-                    Grantor grantor = orderLinkUserContext.grantor();
+                    AccessGrantor grantor = orderLinkUserContext.grantor();
                     return unitOfWork.inTransaction(() -> {
                         links.replace(order.key(), SecretTokens.sha256(token), until, grantor);
                         return new NewLink(new SecretText(PATH + token), until);
@@ -91,7 +93,8 @@ public class OrderLinkService {
                             orderLinkUserContext.actFor(brand, link.accountId());
                             return partOrderService
                                     .findOpen(link.key())
-                                    .flatMap(order -> targets.find(link.partyId(), link.productId())
+                                    .flatMap(order -> supplierSheetTargetFinder
+                                            .find(link.partyId(), link.productId())
                                             .map(target -> new OpenLink(hash, brand.name(), order, target)));
                         }));
     }

@@ -2,9 +2,9 @@ package com.jitrace.app.supply.purchasing;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.WorkOrigin;
-import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -29,11 +29,11 @@ class OrderLinkUserContext {
         this.user = user;
     }
 
-    Grantor grantor() {
+    AccessGrantor grantor() {
         return grantorQueries.ofLink(user.required());
     }
 
-    boolean mayStillMakeLinks(Grantor grantor) {
+    boolean mayStillMakeLinks(AccessGrantor grantor) {
         return grantorQueries.holdsLink(grantor, LINK_MAKERS);
     }
 
@@ -52,7 +52,7 @@ class OrderLinkUserContext {
 
     void actFor(Organisation brand, String accountId) {
         user.actAs(
-                new SignedIn(accountId, brand.id().value(), "", brand.name(), Set.of(Role.BRAND_USER)),
+                new SignedInUser(accountId, brand.id().value(), "", brand.name(), Set.of(Role.BRAND_USER)),
                 WorkOrigin.REQUEST);
     }
 }

@@ -1,16 +1,16 @@
 package com.jitrace.app.supply.purchasing;
 
-import com.jitrace.app.goods.media.ArchiveService;
-import com.jitrace.app.goods.media.FileArchive;
+import com.jitrace.app.goods.media.UploadedZip;
+import com.jitrace.app.goods.media.UploadedZipService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.supply.registration.SupplierSheetImporter;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.NamedChoices;
+import com.jitrace.app.table.NamedColumnChoices;
 import com.jitrace.app.table.SaveResult;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.InputStream;
@@ -25,16 +25,17 @@ public class OrderSheetService {
     private static final int PIECES_PER_ORDERED_MAX = 2;
 
     /** @param notes of a sheet that was stored */
-    public record Upload(SaveResult outcome, List<Sentence> notes) {}
+    public record Upload(SaveResult outcome, List<LocalisableMessage> notes) {}
 
     private final OrderLinkService links;
-    private final ArchiveService archiveService;
+    private final UploadedZipService uploadedZipService;
     private final DirectImportService directImportService;
 
     @Inject
-    OrderSheetService(OrderLinkService links, ArchiveService archiveService, DirectImportService directImportService) {
+    OrderSheetService(
+            OrderLinkService links, UploadedZipService uploadedZipService, DirectImportService directImportService) {
         this.links = links;
-        this.archiveService = archiveService;
+        this.uploadedZipService = uploadedZipService;
         this.directImportService = directImportService;
     }
 
@@ -49,10 +50,10 @@ public class OrderSheetService {
         PartOrder.Key key = link.order().key();
         ImportOptions options = SupplierSheetImporter.options(
                 key.party(), key.product(), key.number(), (long) link.order().pieces() * PIECES_PER_ORDERED_MAX);
-        return archive.map(archiveService::upload)
+        return archive.map(uploadedZipService::upload)
                 .map(outcome -> switch (outcome) {
-                    case ArchiveService.Stored stored -> take(sheet, options.with(FileArchive.OPTION, stored.id()));
-                    case ArchiveService.Refused refused ->
+                    case UploadedZipService.Stored stored -> take(sheet, options.with(UploadedZip.OPTION, stored.id()));
+                    case UploadedZipService.Refused refused ->
                         new Upload(new SaveResult.NotStored(List.of(new FieldFault(0, "", refused.why()))), List.of());
                 })
                 .orElseGet(() -> take(sheet, options));
@@ -60,7 +61,7 @@ public class OrderSheetService {
 
     private Upload take(byte[] sheet, ImportOptions options) {
         DirectImportService.Imported imported = directImportService.take(
-                new DirectImportService.FileRequest(SupplierSheetImporter.KIND, options, NamedChoices.NONE),
+                new DirectImportService.FileRequest(SupplierSheetImporter.KIND, options, NamedColumnChoices.NONE),
                 sheet,
                 Integer.MAX_VALUE);
         return new Upload(imported.outcome(), imported.check().notes());

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.purchasing;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.AllotmentService;
@@ -63,7 +63,7 @@ public class PartOrderService {
         } else if (!isAhead(due)) {
             return Outcome.DAY;
         }
-        SignedIn who = work.user();
+        SignedInUser who = work.user();
         return work.inTransaction(() -> {
             if (!partAllotmentRepository.lock(key.party(), key.product())) {
                 return Outcome.NOT_GRANTED;

@@ -2,10 +2,10 @@ package com.jitrace.app.supply.purchasing;
 
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReceiveGoods;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.part.SupplierCustomerService;
@@ -28,28 +28,28 @@ public class PartReturnService {
 
     private final SupplierCustomerService supplierCustomerService;
     private final MovementService movementService;
-    private final PurchasingQueries purchasingQueries;
+    private final ReturnedPartQueries returnedPartQueries;
 
     @Inject
     PartReturnService(
             SupplierCustomerService supplierCustomerService,
             MovementService movementService,
-            PurchasingQueries purchasingQueries) {
+            ReturnedPartQueries returnedPartQueries) {
         this.supplierCustomerService = supplierCustomerService;
         this.movementService = movementService;
-        this.purchasingQueries = purchasingQueries;
+        this.returnedPartQueries = returnedPartQueries;
     }
 
     public List<Parcel> coming() {
-        return supplierCustomerService.each(customer -> purchasingQueries.returnedParcels(customer));
+        return supplierCustomerService.each(customer -> returnedPartQueries.returnedParcels(customer));
     }
 
     /** The supplier needs the act {@code receive}. */
     public RecordingResult arrived(String parcel, Optional<PlaceInput> where) {
-        List<Selection.Range> parts =
-                supplierCustomerService.each(customer -> purchasingQueries.returnedItems(customer, parcel));
+        List<GoodsSelection.Range> parts =
+                supplierCustomerService.each(customer -> returnedPartQueries.returnedItems(customer, parcel));
         return parts.isEmpty()
-                ? new RecordingResult.NotRecorded(List.of(new Refusal("", "purchasing.no-parcel")))
-                : movementService.record(new ReceiveGoods(new Selection.OfRanges(parts), where));
+                ? new RecordingResult.NotRecorded(List.of(new MovementRefusal("", "purchasing.no-parcel")))
+                : movementService.record(new ReceiveGoods(new GoodsSelection.OfRanges(parts), where));
     }
 }

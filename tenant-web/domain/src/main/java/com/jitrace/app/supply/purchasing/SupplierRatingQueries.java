@@ -15,8 +15,8 @@ import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.supply.receiving.WaitingPartQueries;
 import com.jitrace.app.sync.readmodel.BatchQueries;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.WhereaboutsQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -93,7 +93,7 @@ public class SupplierRatingQueries {
 
     /** By the names of part and supplier. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public List<SupplyFigures> all() {
+    public List<SupplierRatingFigures> all() {
         OrganisationId self = unitOfWork.user().organisation();
         String brand = organisationDirectory.ownParty(self).map(Party::id).orElse("");
         List<PartOrder> placed = partOrderService.placed();
@@ -102,7 +102,7 @@ public class SupplierRatingQueries {
             return supplies(Sql.of("TRUE")).stream()
                     .map(supply -> {
                         Blocked blocked = blocked(marks, supply, brand);
-                        return new SupplyFigures(
+                        return new SupplierRatingFigures(
                                 supply.key(),
                                 supply.supplier(),
                                 supply.part(),
@@ -190,7 +190,8 @@ public class SupplierRatingQueries {
         Map<String, BitSet> recalled = new TreeMap<>();
         long inStock = 0;
         for (String ref : supply.refs()) {
-            for (Run run : marks.mayConcern(supply.product(), ref) ? readModelQueries.runs(ref) : List.<Run>of()) {
+            for (ItemStateRun run :
+                    marks.mayConcern(supply.product(), ref) ? readModelQueries.runs(ref) : List.<ItemStateRun>of()) {
                 ItemState state = run.state();
                 if (!Set.of(ItemState.ISSUED, ItemState.CANCELLED, ItemState.DESTROYED)
                         .contains(state.status())) {
@@ -210,7 +211,7 @@ public class SupplierRatingQueries {
         return new Blocked(held, recalled, inStock);
     }
 
-    private SupplyFigures.Whereabouts whereabouts(Supply supply, String brand, Blocked blocked) {
+    private SupplierRatingFigures.Whereabouts whereabouts(Supply supply, String brand, Blocked blocked) {
         WhereaboutsQueries.Counts counts = whereaboutsQueries.countFor(brand, supply.refs());
         long atGate = Sql.of(
                         "SELECT COUNT(*) FROM ? AND r.addressee <> '' AND p.ref IN (?)",
@@ -223,7 +224,7 @@ public class SupplierRatingQueries {
                         supply.refs(),
                         brand)
                 .number(session);
-        return new SupplyFigures.Whereabouts(
+        return new SupplierRatingFigures.Whereabouts(
                 counts.coming() - atGate,
                 atGate,
                 counts.inStock() - blocked.inStock(),
@@ -233,7 +234,7 @@ public class SupplierRatingQueries {
                 sentBack);
     }
 
-    private SupplyFigures.Quality quality(Supply supply, Blocked blocked) {
+    private SupplierRatingFigures.Quality quality(Supply supply, Blocked blocked) {
         Map<String, Long> judged = Sql.of(
                         "SELECT IF(state = 'IN', '', refused_for) AS against_it, COUNT(*) FROM receiving_part WHERE ref IN (?) AND (state = 'IN' OR refused_for <> '') GROUP BY against_it",
                         supply.refs())
@@ -243,10 +244,10 @@ public class SupplierRatingQueries {
                 .filter(GateRefusalReason::isAgainstPart)
                 .findFirst()
                 .ifPresent(reason -> refused.merge(reason, pieces, Long::sum)));
-        return new SupplyFigures.Quality(
+        return new SupplierRatingFigures.Quality(
                 judged.values().stream().mapToLong(Long::longValue).sum(),
                 refused.entrySet().stream()
-                        .map(one -> new SupplyFigures.Refused(one.getKey(), one.getValue()))
+                        .map(one -> new SupplierRatingFigures.Refused(one.getKey(), one.getValue()))
                         .toList(),
                 blocked.recalled().entrySet().stream()
                         .mapToLong(batch -> accepted(batch.getKey(), batch.getValue()))

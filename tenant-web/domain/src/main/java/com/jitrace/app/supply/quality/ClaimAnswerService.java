@@ -1,17 +1,17 @@
 package com.jitrace.app.supply.quality;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.supply.link.SupplyShipmentRepository;
 import com.jitrace.app.supply.part.SupplierCustomerService;
 import com.jitrace.app.supply.trace.TraceOrigin;
-import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -82,7 +82,7 @@ public class ClaimAnswerService {
         if (words.isBlank() || words.length() > ANSWER_CHARACTERS_MAX) {
             return Outcome.WORDS;
         }
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         return supplierCustomerService
                 .<Outcome>each(customer -> {
                     Optional<QualityClaim> open = qualityClaimRepository.lockAnswerable(customer, id);
@@ -102,9 +102,9 @@ public class ClaimAnswerService {
 
     /** A supplier of goods under their own codes gets their numbers, by which it can trace them to the next supplier. */
     private QualityClaimView aboutOwnItems(QualityClaimView claim) {
-        Pieces named = Pieces.of(Stream.of(claim.items().split(", "))
-                .flatMap(name -> ItemNumbers.read(name).stream())
-                .map(some -> new Pieces.Stretch(some.ref(), new Run.Span(some.first(), some.last())))
+        ItemSet named = ItemSet.of(Stream.of(claim.items().split(", "))
+                .flatMap(name -> ItemNumberRange.read(name).stream())
+                .map(some -> new ItemSet.Stretch(some.ref(), new ItemStateRun.Span(some.first(), some.last())))
                 .toList());
         String own = TraceOrigin.of(
                         databases.readOnly(user.required().organisation(), () -> supplyShipmentRepository.asOwn(named)))

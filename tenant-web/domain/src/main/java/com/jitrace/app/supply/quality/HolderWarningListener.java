@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.quality;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
@@ -109,7 +109,7 @@ class HolderWarningListener implements DomainEventListener {
     }
 
     /** @param author the party that knows already, or "" */
-    private void warn(OrganisationId brand, Pieces goods, String kind, String author, StoredEvent event) {
+    private void warn(OrganisationId brand, ItemSet goods, String kind, String author, StoredEvent event) {
         String brandName = organisationDirectory.find(brand).orElseThrow().name();
         whereUsedFinder
                 .spread(brand, TraceOrigin.of(goods))

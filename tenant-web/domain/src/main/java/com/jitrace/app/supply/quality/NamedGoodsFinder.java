@@ -7,9 +7,9 @@ import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.supply.trace.TraceService;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashSet;
@@ -37,7 +37,7 @@ class NamedGoodsFinder {
     private final ReadModelQueries readModelQueries;
     private final SupplyShipmentRepository supplyShipmentRepository;
     private final PartRepository partRepository;
-    private final QualityQueries qualityQueries;
+    private final NoticeGoodsQueries noticeGoodsQueries;
 
     @Inject
     NamedGoodsFinder(
@@ -46,13 +46,13 @@ class NamedGoodsFinder {
             ReadModelQueries readModelQueries,
             SupplyShipmentRepository supplyShipmentRepository,
             PartRepository partRepository,
-            QualityQueries qualityQueries) {
+            NoticeGoodsQueries noticeGoodsQueries) {
         this.databases = databases;
         this.traceService = traceService;
         this.readModelQueries = readModelQueries;
         this.supplyShipmentRepository = supplyShipmentRepository;
         this.partRepository = partRepository;
-        this.qualityQueries = qualityQueries;
+        this.noticeGoodsQueries = noticeGoodsQueries;
     }
 
     /** @param makers the supplier's parties; empty when a manufacturer asks */
@@ -67,7 +67,7 @@ class NamedGoodsFinder {
             }
             NoticeGoods named = origin.map(found -> new NoticeGoods(found.lot(), found.items()))
                     .or(() -> records.isEmpty() ? range(text) : Optional.empty())
-                    .or(() -> qualityQueries.batch(text))
+                    .or(() -> noticeGoodsQueries.batch(text))
                     .orElseGet(() -> new NoticeGoods(
                             "", records.stream().map(NamedGoodsFinder::items).toList()));
             NoticeGoods goods = named.within(named.items().stream()
@@ -94,23 +94,23 @@ class NamedGoodsFinder {
     }
 
     private static TraceOrigin.Stretch items(PartRecordEntry of) {
-        return new TraceOrigin.Stretch(of.ref(), new Run.Span(of.first(), of.last()));
+        return new TraceOrigin.Stretch(of.ref(), new ItemStateRun.Span(of.first(), of.last()));
     }
 
     private static Optional<NoticeGoods> range(String text) {
-        return ItemNumbers.read(text).map(items -> stretch(items.ref(), items.first(), items.last()));
+        return ItemNumberRange.read(text).map(items -> stretch(items.ref(), items.first(), items.last()));
     }
 
     static NoticeGoods stretch(String ref, int first, int last) {
-        return new NoticeGoods("", List.of(new TraceOrigin.Stretch(ref, new Run.Span(first, last))));
+        return new NoticeGoods("", List.of(new TraceOrigin.Stretch(ref, new ItemStateRun.Span(first, last))));
     }
 
     private List<TraceOrigin.Stretch> own(TraceOrigin.Stretch some, Set<String> makers) {
-        Run.Span span = some.span();
-        List<Run.Span> own = makers.isEmpty()
+        ItemStateRun.Span span = some.span();
+        List<ItemStateRun.Span> own = makers.isEmpty()
                 ? readModelQueries.runs(some.ref(), span.first(), span.last()).stream()
                         .filter(run -> !run.state().status().isEmpty())
-                        .map(Run::span)
+                        .map(ItemStateRun::span)
                         .toList()
                 : readModelQueries.handled(some.ref(), span, makers);
         return own.stream()

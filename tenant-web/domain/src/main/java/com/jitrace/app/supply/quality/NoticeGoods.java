@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.supply.trace.TraceOrigin;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -31,7 +31,7 @@ public record NoticeGoods(String lot, List<TraceOrigin.Stretch> items) {
             bits.and(known.getOrDefault(ref, new BitSet()));
             for (int first = bits.nextSetBit(0); first >= 0; ) {
                 int end = bits.nextClearBit(first);
-                both.add(new TraceOrigin.Stretch(ref, new Run.Span(first, end - 1)));
+                both.add(new TraceOrigin.Stretch(ref, new ItemStateRun.Span(first, end - 1)));
                 first = bits.nextSetBit(end);
             }
         });

@@ -3,7 +3,7 @@ package com.jitrace.app.supply.quality;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.recall.ContentRecallService;
@@ -68,7 +68,7 @@ public class NoticeHandlingService {
     /** Holds the goods back: the receiving gate quarantines them and they cannot be built in, until another administrator lifts the hold. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public Outcome hold(String id) {
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         return change(id, notice -> {
             if (!notice.isHoldable()) {
                 return new NotDone(notice.isHeld() ? "quality.held-already" : "quality.closed-already");
@@ -102,7 +102,7 @@ public class NoticeHandlingService {
      * declined.
      */
     public Outcome askRecall(String id, RecallNotice words) {
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         Optional<TraceOrigin> origin = databases.inTransaction(who.organisation(), () -> {
             return qualityNoticeRepository
                     .handled(id)

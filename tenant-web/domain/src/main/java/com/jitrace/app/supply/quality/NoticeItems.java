@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.supply.trace.TraceOrigin;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;
@@ -41,6 +41,6 @@ public class NoticeItems {
     }
 
     TraceOrigin.Stretch stretch() {
-        return new TraceOrigin.Stretch(ref, new Run.Span(firstIndex, lastIndex));
+        return new TraceOrigin.Stretch(ref, new ItemStateRun.Span(firstIndex, lastIndex));
     }
 }

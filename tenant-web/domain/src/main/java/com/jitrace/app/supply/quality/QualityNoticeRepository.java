@@ -1,12 +1,12 @@
 package com.jitrace.app.supply.quality;
 
-import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.trace.TraceOrigin;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -75,8 +75,8 @@ class QualityNoticeRepository {
         }
     }
 
-    NoticeRecall recall(QualityNotice notice) {
-        return NoticeRecall.of(steps(notice).stream()
+    NoticeRecallState recall(QualityNotice notice) {
+        return NoticeRecallState.of(steps(notice).stream()
                 .filter(step -> step.state() == QualityNotice.State.RECALL_ASKED)
                 .flatMap(step -> step.outcome().stream())
                 .map(approval -> session.find(ApprovalRequest.class, approval).state())
@@ -84,9 +84,10 @@ class QualityNoticeRepository {
     }
 
     /** Oldest first. */
-    List<NoticeStep> steps(QualityNotice notice) {
+    List<NoticeHandlingStep> steps(QualityNotice notice) {
         return session.createQuery(
-                        "from NoticeStep s where s.id.noticeId = :notice order by s.id.place", NoticeStep.class)
+                        "from NoticeHandlingStep s where s.id.noticeId = :notice order by s.id.place",
+                        NoticeHandlingStep.class)
                 .setParameter("notice", notice.id())
                 .list();
     }
@@ -94,8 +95,8 @@ class QualityNoticeRepository {
     /** Adds a step to a locked notice. */
     void step(QualityNotice notice, Deed deed) {
         int place = steps(notice).size() + 1;
-        session.persist(new NoticeStep(
-                new NoticeStep.Id(notice.id(), place),
+        session.persist(new NoticeHandlingStep(
+                new NoticeHandlingStep.Id(notice.id(), place),
                 deed.done(),
                 deed.by(),
                 deed.now(),
@@ -105,7 +106,7 @@ class QualityNoticeRepository {
     }
 
     /** A step to be added to a notice. */
-    record Deed(QualityNotice.State done, SignedIn by, long now, String words, List<String> outcome) {}
+    record Deed(QualityNotice.State done, SignedInUser by, long now, String words, List<String> outcome) {}
 
     List<NoticeDelivery> tellings(QualityNotice notice) {
         return session.createQuery(
@@ -133,17 +134,17 @@ class QualityNoticeRepository {
     }
 
     /** Without entities, because a maker's warning can have any number of ranges. */
-    Pieces pieces(QualityNotice notice) {
-        return Pieces.of(Sql.of(
+    ItemSet pieces(QualityNotice notice) {
+        return ItemSet.of(Sql.of(
                         "SELECT ref, first_index, last_index FROM quality_notice_item WHERE notice_id = ?", notice.id())
                 .list(
                         session,
-                        row -> new Pieces.Stretch(
+                        row -> new ItemSet.Stretch(
                                 row.getString("ref"),
-                                new Run.Span(row.getInt("first_index"), row.getInt("last_index")))));
+                                new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index")))));
     }
 
-    void replaceItems(QualityNotice notice, Pieces items) {
+    void replaceItems(QualityNotice notice, ItemSet items) {
         session.flush();
         Sql.of("DELETE FROM quality_notice_item WHERE notice_id = ?", notice.id())
                 .execute(session);

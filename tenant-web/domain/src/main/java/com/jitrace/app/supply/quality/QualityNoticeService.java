@@ -2,7 +2,7 @@ package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -70,7 +70,7 @@ public class QualityNoticeService {
         if (about.isEmpty() || about.length() > ABOUT_CHARACTERS_MAX) {
             return new NotGiven("quality.unknown", "");
         }
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         List<Party> customers = who.has(Role.SUPPLIER) ? customers(who.organisation()) : List.of();
         boolean isBrand = who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER);
         if (who.has(Role.SUPPLIER) && !isBrand && customers.isEmpty()) {
@@ -84,7 +84,7 @@ public class QualityNoticeService {
 
     /** @param customers none for a notice about the organisation's own goods */
     private Outcome give(String about, FaultDescription finding, List<Party> customers) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         Set<String> makers = customers.stream().map(Party::id).collect(Collectors.toSet());
         NamedGoodsFinder.Search search = named.find(who.organisation(), about, makers);
         if (!(search instanceof NamedGoodsFinder.Found found)) {

@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
-import com.jitrace.app.supply.trace.ImpactSummary;
+import com.jitrace.app.supply.trace.FaultImpactSummary;
 import com.jitrace.app.supply.trace.TraceService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -27,10 +27,10 @@ public class QualityNoticeViewService {
      */
     public record Told(String manufacturer, long toldAt) {}
 
-    public record View(QualityNotice notice, NoticeGoods goods, List<NoticeStep> steps, List<Told> told) {}
+    public record View(QualityNotice notice, NoticeGoods goods, List<NoticeHandlingStep> steps, List<Told> told) {}
 
     private record Rows(
-            QualityNotice notice, NoticeGoods goods, List<NoticeStep> steps, List<NoticeDelivery> tellings) {}
+            QualityNotice notice, NoticeGoods goods, List<NoticeHandlingStep> steps, List<NoticeDelivery> tellings) {}
 
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
@@ -73,10 +73,10 @@ public class QualityNoticeViewService {
     }
 
     /** What became of the recall of an open notice. */
-    public NoticeRecall readRecall(QualityNotice notice) {
+    public NoticeRecallState readRecall(QualityNotice notice) {
         return notice.state() == QualityNotice.State.RECALL_ASKED
                 ? databases.inTransaction(user.required().organisation(), () -> qualityNoticeRepository.recall(notice))
-                : NoticeRecall.NONE;
+                : NoticeRecallState.NONE;
     }
 
     private Optional<Rows> rows(String id) {
@@ -99,7 +99,7 @@ public class QualityNoticeViewService {
     }
 
     /** Where the goods of a notice are built in now, in numbers, as far as this organisation may see it. */
-    public ImpactSummary reach(View view) {
+    public FaultImpactSummary reach(View view) {
         return traceService.readReach(view.goods().origin(view.notice().about()));
     }
 

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.quality;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import java.util.List;
 
 /**
@@ -8,12 +8,12 @@ import java.util.List;
  *
  * @param cause tells it from the other warnings of its brand, for as long as it stands
  */
-record SupplyWarning(String cause, FaultDescription fault, Pieces items) {
-    SupplyWarning about(Pieces others) {
+record SupplyWarning(String cause, FaultDescription fault, ItemSet items) {
+    SupplyWarning about(ItemSet others) {
         return new SupplyWarning(cause, fault, others);
     }
 
-    static Pieces itemsOf(List<SupplyWarning> all) {
-        return all.stream().map(SupplyWarning::items).reduce(Pieces.NONE, Pieces::or);
+    static ItemSet itemsOf(List<SupplyWarning> all) {
+        return all.stream().map(SupplyWarning::items).reduce(ItemSet.NONE, ItemSet::or);
     }
 }

@@ -1,18 +1,18 @@
 package com.jitrace.app.supply.quality;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.hold.PartHoldRepository;
-import com.jitrace.app.supply.hold.StandardWords;
+import com.jitrace.app.supply.hold.StandardHoldReasons;
 import com.jitrace.app.supply.recall.RecallQueries;
 import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.supply.trace.WhereUsedFinder;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
-import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -54,8 +54,9 @@ class SupplyWarningFinder {
     List<SupplyWarning> all(OrganisationId brand) {
         List<SupplyWarning> all = new ArrayList<>();
         for (QualityNotice notice : databases.inTransaction(brand, qualityNoticeRepository::warningCustomers)) {
-            String words =
-                    notice.customerWords().isEmpty() ? StandardWords.CRITICAL_FAULT.stored() : notice.customerWords();
+            String words = notice.customerWords().isEmpty()
+                    ? StandardHoldReasons.CRITICAL_FAULT.stored()
+                    : notice.customerWords();
             all.add(new SupplyWarning(notice.id(), fault(words, notice.finding().severity()), ofNotice(brand, notice)));
         }
         databases.inTransaction(brand, readModelQueries::recallsInForce).stream()
@@ -63,11 +64,11 @@ class SupplyWarningFinder {
                 .distinct()
                 .forEach(document -> all.add(new SupplyWarning(
                         "recall " + document,
-                        fault(StandardWords.RECALLED.stored(), FaultSeverity.CRITICAL),
+                        fault(StandardHoldReasons.RECALLED.stored(), FaultSeverity.CRITICAL),
                         ofRecalls(brand, flag -> flag.doc().equals(document)))));
         all.add(new SupplyWarning(
                 "holds",
-                fault(StandardWords.HELD.stored(), FaultSeverity.MAJOR),
+                fault(StandardHoldReasons.HELD.stored(), FaultSeverity.MAJOR),
                 ofHolds(brand, PartHoldRepository::allInForce).without(SupplyWarning.itemsOf(all))));
         return all;
     }
@@ -75,11 +76,12 @@ class SupplyWarningFinder {
     private static FaultDescription fault(String words, FaultSeverity severity) {
         return new FaultDescription(
                 words,
-                (severity == FaultSeverity.CRITICAL ? StandardWords.STOP_USING : StandardWords.ASK_SUPPLIER).stored(),
+                (severity == FaultSeverity.CRITICAL ? StandardHoldReasons.STOP_USING : StandardHoldReasons.ASK_SUPPLIER)
+                        .stored(),
                 severity);
     }
 
-    Pieces ofNotice(OrganisationId brand, QualityNotice notice) {
+    ItemSet ofNotice(OrganisationId brand, QualityNotice notice) {
         return affected(
                 brand,
                 databases.inTransaction(brand, () -> qualityNoticeRepository.pieces(notice)),
@@ -87,14 +89,14 @@ class SupplyWarningFinder {
     }
 
     /** Those of the brands for which it works have no items here. */
-    Pieces ofRecalls(OrganisationId brand, Predicate<RecallFlag> wanted) {
-        Pieces items = databases.inTransaction(
+    ItemSet ofRecalls(OrganisationId brand, Predicate<RecallFlag> wanted) {
+        ItemSet items = databases.inTransaction(
                 brand,
                 () -> recallQueries.coverages(wanted).stream()
                         .flatMap(recall -> recall.items().entrySet().stream())
                         .filter(batch -> readModelQueries.batch(batch.getKey()).isPresent())
-                        .map(batch -> Pieces.of(batch.getKey(), batch.getValue()))
-                        .reduce(Pieces.NONE, Pieces::or));
+                        .map(batch -> ItemSet.of(batch.getKey(), batch.getValue()))
+                        .reduce(ItemSet.NONE, ItemSet::or));
         return affected(
                 brand,
                 items,
@@ -105,18 +107,18 @@ class SupplyWarningFinder {
                         .map(RecallFlag.Target::target));
     }
 
-    Pieces ofHolds(OrganisationId brand, Function<PartHoldRepository, List<PartHold.Target>> which) {
+    ItemSet ofHolds(OrganisationId brand, Function<PartHoldRepository, List<PartHold.Target>> which) {
         List<PartHold.Target> targets = databases.inTransaction(brand, () -> which.apply(partHoldRepository));
         // a hold can name any numbers
-        Pieces items = databases.inTransaction(
+        ItemSet items = databases.inTransaction(
                 brand,
-                () -> Pieces.of(targets.stream()
+                () -> ItemSet.of(targets.stream()
                         .filter(one -> one.scope().equals(PartHold.ITEMS))
                         .flatMap(one -> readModelQueries
                                 .batch(one.target())
-                                .flatMap(batch ->
-                                        new Run.Span(0, batch.count() - 1).and(new Run.Span(one.first(), one.last())))
-                                .map(span -> new Pieces.Stretch(one.target(), span))
+                                .flatMap(batch -> new ItemStateRun.Span(0, batch.count() - 1)
+                                        .and(new ItemStateRun.Span(one.first(), one.last())))
+                                .map(span -> new ItemSet.Stretch(one.target(), span))
                                 .stream())
                         .toList()));
         return affected(
@@ -126,7 +128,7 @@ class SupplyWarningFinder {
     }
 
     /** A lot counts with the items that it has now, and with its pieces without codes. */
-    private Pieces affected(OrganisationId brand, Pieces items, Stream<String> lots) {
+    private ItemSet affected(OrganisationId brand, ItemSet items, Stream<String> lots) {
         Stream<TraceOrigin> ofLots = lots.distinct()
                 .flatMap(lot -> databases
                         .inTransaction(
@@ -142,8 +144,8 @@ class SupplyWarningFinder {
                                                                 row.run().span()))
                                                         .toList())))
                         .stream());
-        Pieces found =
-                ofLots.map(origin -> whereUsedFinder.affected(brand, origin)).reduce(Pieces.NONE, Pieces::or);
+        ItemSet found =
+                ofLots.map(origin -> whereUsedFinder.affected(brand, origin)).reduce(ItemSet.NONE, ItemSet::or);
         return found.or(whereUsedFinder.affected(brand, TraceOrigin.of(items.without(found))));
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.quality;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.goods.supplied.SupplyLinksChanged;
 import com.jitrace.app.goods.supplied.SupplyPairing;
@@ -14,7 +14,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.hold.HoldChanged;
-import com.jitrace.app.supply.hold.StandardWords;
+import com.jitrace.app.supply.hold.StandardHoldReasons;
 import com.jitrace.app.sync.projection.Projector;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -129,20 +129,22 @@ class SupplyWarningListener implements DomainEventListener {
     /** Stands until the customer has sent the items back. */
     private Optional<SupplyWarning> voided(OrganisationId brand, Party supplier) {
         FaultDescription fault = new FaultDescription(
-                StandardWords.SUPPLY_VOIDED.stored(), StandardWords.ASK_SUPPLIER.stored(), FaultSeverity.MAJOR);
+                StandardHoldReasons.SUPPLY_VOIDED.stored(),
+                StandardHoldReasons.ASK_SUPPLIER.stored(),
+                FaultSeverity.MAJOR);
         return unitOfWork.readDatabaseOf(brand, () -> supplyLinkQueries.voided(supplier.id())).stream()
-                .map(pairs -> Pieces.of(pairs.standInRef(), pairs.standInsOf(any -> true)))
-                .reduce(Pieces::or)
+                .map(pairs -> ItemSet.of(pairs.standInRef(), pairs.standInsOf(any -> true)))
+                .reduce(ItemSet::or)
                 .filter(items -> !items.isEmpty())
                 .map(items -> new SupplyWarning("voided", fault, items));
     }
 
-    private static Pieces standIns(List<SupplyPairing> links, Pieces items) {
+    private static ItemSet standIns(List<SupplyPairing> links, ItemSet items) {
         Map<String, BitSet> byRef = items.refs().stream().collect(Collectors.toMap(ref -> ref, items::indices));
-        return Pieces.of(links.stream()
+        return ItemSet.of(links.stream()
                 .flatMap(pairs -> Stream.ofNullable(byRef.get(pairs.ref()))
                         .flatMap(warned ->
-                                Pieces.of(pairs.standInRef(), pairs.standInsOf(warned::get)).stretches().stream()))
+                                ItemSet.of(pairs.standInRef(), pairs.standInsOf(warned::get)).stretches().stream()))
                 .toList());
     }
 

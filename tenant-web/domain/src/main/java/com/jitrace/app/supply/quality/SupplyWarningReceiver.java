@@ -1,14 +1,14 @@
 package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.goods.catalogue.ProductRepository;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.hold.StandardWords;
+import com.jitrace.app.supply.hold.StandardHoldReasons;
 import com.jitrace.app.supply.receiving.PartHoldService;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -58,18 +58,18 @@ class SupplyWarningReceiver {
                 .name();
         Map<String, SupplyWarning> byCause = warnings.stream()
                 .collect(Collectors.toMap(one -> SecretTokens.sha256(source + one.cause()), one -> one));
-        Pieces warned = SupplyWarning.itemsOf(warnings);
+        ItemSet warned = SupplyWarning.itemsOf(warnings);
         unitOfWork.inDatabaseOf(supplier.tenant(), () -> {
-            Map<String, Pieces> known = new HashMap<>();
+            Map<String, ItemSet> known = new HashMap<>();
             for (QualityNotice notice : qualityNoticeRepository.passedOnBy(source)) {
                 known.merge(
                         notice.cause(),
                         update(notice, Optional.ofNullable(byCause.get(notice.cause())), warned),
-                        Pieces::or);
+                        ItemSet::or);
             }
             // further items get a notice of their own, because the first may be closed by now
             byCause.forEach((cause, warning) -> {
-                Pieces further = warning.items().without(known.getOrDefault(cause, Pieces.NONE));
+                ItemSet further = warning.items().without(known.getOrDefault(cause, ItemSet.NONE));
                 if (!further.isEmpty()) {
                     QualityNotice notice = new QualityNotice(
                             unitOfWork.newId(), partNames(further), "", warning.fault(), "", unitOfWork.now());
@@ -85,21 +85,21 @@ class SupplyWarningReceiver {
         });
     }
 
-    private void add(QualityNotice notice, Pieces items) {
+    private void add(QualityNotice notice, ItemSet items) {
         qualityNoticeRepository.insert(notice);
         qualityNoticeRepository.replaceItems(notice, items);
         if (notice.finding().severity() == FaultSeverity.CRITICAL) {
-            partHoldService.holdFor(notice.id(), items, StandardWords.CRITICAL_FAULT.stored());
+            partHoldService.holdFor(notice.id(), items, StandardHoldReasons.CRITICAL_FAULT.stored());
             notice.held(unitOfWork.now());
         }
     }
 
     /** Returns the items for which the notice still stands. */
-    private Pieces update(QualityNotice notice, Optional<SupplyWarning> warning, Pieces warned) {
-        Pieces before = qualityNoticeRepository.pieces(notice);
-        Pieces left = before.and(warning.map(SupplyWarning::items).orElse(Pieces.NONE));
+    private ItemSet update(QualityNotice notice, Optional<SupplyWarning> warning, ItemSet warned) {
+        ItemSet before = qualityNoticeRepository.pieces(notice);
+        ItemSet left = before.and(warning.map(SupplyWarning::items).orElse(ItemSet.NONE));
         if (left.count() < before.count()) {
-            partHoldService.narrow(notice.id(), left, StandardWords.CRITICAL_FAULT.stored());
+            partHoldService.narrow(notice.id(), left, StandardHoldReasons.CRITICAL_FAULT.stored());
             if (left.isEmpty()) {
                 notice.end(unitOfWork.now());
             } else {
@@ -120,7 +120,7 @@ class SupplyWarningReceiver {
         eventPublisher.publish(new NoticeChanged(unitOfWork.newId(), notice.id(), notice.about(), change));
     }
 
-    private String partNames(Pieces items) {
+    private String partNames(ItemSet items) {
         String names = String.join(
                 ", ",
                 productRepository.names(items.refs().stream()

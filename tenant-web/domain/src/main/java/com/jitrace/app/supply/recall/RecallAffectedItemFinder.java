@@ -3,8 +3,8 @@ package com.jitrace.app.supply.recall;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Ranges;
@@ -44,7 +44,7 @@ final class RecallAffectedItemFinder {
                 return Optional.empty();
             }
             for (Span span : spans.get()) {
-                for (Run run : readModelQueries.runs(span.ref(), span.first(), span.last())) {
+                for (ItemStateRun run : readModelQueries.runs(span.ref(), span.first(), span.last())) {
                     effect = effect.and(run, span.first(), span.last());
                 }
             }
@@ -61,7 +61,7 @@ final class RecallAffectedItemFinder {
         return scopes.stream()
                 .flatMap(scope -> spans(scope).orElse(List.of()).stream())
                 .flatMap(span -> readModelQueries.runs(span.ref(), span.first(), span.last()).stream())
-                .map(Run::state)
+                .map(ItemStateRun::state)
                 .collect(Collectors.toSet());
     }
 

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.recall;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalHandler;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -42,7 +42,7 @@ public class RecallApprovalHandler implements ApprovalHandler {
     }
 
     @Override
-    public Execution execute(SignedIn decider, ApprovalRequest request) {
+    public Execution execute(SignedInUser decider, ApprovalRequest request) {
         CanonicalJson content = request.content();
         Optional<String> notice = Optional.of(content.text(RecallService.NOTICE));
         List<Statement> recalls = scopes(content)

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.recall;
 
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -44,7 +44,7 @@ public record RecallImpact(
     }
 
     /** Adds the items {@code first} to {@code last} of a run. */
-    RecallImpact and(Run run, int first, int last) {
+    RecallImpact and(ItemStateRun run, int first, int last) {
         long count = Math.min(run.last(), last) - Math.max(run.first(), first) + 1L;
         ItemState state = run.state();
         return switch (state.status()) {

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.recall;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalHandler;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -36,7 +36,7 @@ public class RecallLiftApprovalHandler implements ApprovalHandler {
     }
 
     @Override
-    public Execution execute(SignedIn decider, ApprovalRequest request) {
+    public Execution execute(SignedInUser decider, ApprovalRequest request) {
         CanonicalJson content = request.content();
         List<Statement> lifts = RecallApprovalHandler.scopes(content)
                 .<Statement>map(scope -> new Lift(scope, Optional.empty(), Optional.empty()))

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.recall;
 
-import com.jitrace.app.text.PhraseBook;
+import com.jitrace.app.text.BrandTranslations;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
@@ -47,7 +47,7 @@ public record RecallNotice(String reason, String remedy, Map<String, RecallNotic
     }
 
     /** With the further languages in which the brand has stored both sentences. */
-    public RecallNotice completedFrom(PhraseBook book) {
+    public RecallNotice completedFrom(BrandTranslations book) {
         Map<String, RecallNotice> all = new TreeMap<>(translations);
         book.of(reason)
                 .forEach((language, why) -> Optional.ofNullable(book.of(remedy).get(language))

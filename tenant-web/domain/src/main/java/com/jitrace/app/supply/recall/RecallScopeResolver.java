@@ -1,9 +1,9 @@
 package com.jitrace.app.supply.recall;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.supply.trace.TraceOrigin;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.RecallFlag;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.Scope;
 import jakarta.enterprise.context.Dependent;
@@ -37,13 +37,14 @@ class RecallScopeResolver {
                 .toList());
         Set<String> notices = own.stream().map(RecallFlag::doc).collect(Collectors.toSet());
         boolean emptied = named.stream().allMatch(Scope.OfItems.class::isInstance);
-        Pieces recalled = Pieces.of(inForce.stream()
+        ItemSet recalled = ItemSet.of(inForce.stream()
                 .filter(flag -> flag.target().scope().equals("items") && (emptied || notices.contains(flag.doc())))
-                .map(flag -> new Pieces.Stretch(
+                .map(flag -> new ItemSet.Stretch(
                         flag.target().target(),
-                        new Run.Span(flag.target().first(), flag.target().last())))
+                        new ItemStateRun.Span(
+                                flag.target().first(), flag.target().last())))
                 .toList());
-        Pieces former = Pieces.ofItems(named.stream()
+        ItemSet former = ItemSet.ofItems(named.stream()
                 .flatMap(scope -> scope instanceof Scope.OfItems some ? some.items().stream() : Stream.empty())
                 .toList());
         scopes.addAll(scopes(former.and(recalled)));
@@ -53,17 +54,17 @@ class RecallScopeResolver {
     /** The unit, unless it is empty, and the items that have left it: the chain flags only what is inside. */
     List<Scope> ofUnit(String unit) {
 
-        Pieces inside = Pieces.of(unitRepository.contents(unit).stream()
-                .map(row -> new Pieces.Stretch(row.ref(), row.run().span()))
+        ItemSet inside = ItemSet.of(unitRepository.contents(unit).stream()
+                .map(row -> new ItemSet.Stretch(row.ref(), row.run().span()))
                 .toList());
-        Pieces ever = Pieces.of(unitRepository.packings(unit).stream()
-                .map(step -> new Pieces.Stretch(step.ref(), new Run.Span(step.first(), step.last())))
+        ItemSet ever = ItemSet.of(unitRepository.packings(unit).stream()
+                .map(step -> new ItemSet.Stretch(step.ref(), new ItemStateRun.Span(step.first(), step.last())))
                 .toList());
         Stream<Scope> itself = inside.isEmpty() ? Stream.empty() : Stream.of(new Scope.OfUnit(unit));
         return Stream.concat(itself, scopes(ever.without(inside)).stream()).toList();
     }
 
-    private static List<Scope> scopes(Pieces items) {
+    private static List<Scope> scopes(ItemSet items) {
         return ContentRecallService.scopes(items.stretches().stream()
                 .map(some -> new TraceOrigin.Stretch(some.ref(), some.span()))
                 .toList());

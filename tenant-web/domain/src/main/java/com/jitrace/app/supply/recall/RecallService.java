@@ -2,7 +2,7 @@ package com.jitrace.app.supply.recall;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -110,7 +110,7 @@ public class RecallService {
 
     /** Requests recalls for all these scopes and runs the occasion's own writes, all in one transaction. */
     Together askTogether(List<Scope> scopes, RecallNotice notice, ContentRecallService.Occasion occasion) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         String party = organisationDirectory.brandParty(who.organisation());
         return unitOfWork.inDatabaseOf(who.organisation(), () -> {
             Optional<String> refused = occasion.refuse();
@@ -144,7 +144,7 @@ public class RecallService {
     }
 
     private Asking ask(String kind, List<Scope> scopes, Supplier<CanonicalJson> words) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         String party = organisationDirectory.brandParty(who.organisation());
         return unitOfWork.inDatabaseOf(who.organisation(), () -> {
             Optional<RecallImpact> effect =

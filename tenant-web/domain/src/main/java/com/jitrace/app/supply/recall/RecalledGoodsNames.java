@@ -3,7 +3,7 @@ package com.jitrace.app.supply.recall;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.sync.readmodel.BatchQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
@@ -50,9 +50,9 @@ class RecalledGoodsNames {
             case "lot" -> new Scope.OfLot(first.target());
             case "unit" -> new Scope.OfUnit(first.target());
             default ->
-                new Scope.OfItems(new Selection.OfRanges(flags.stream()
+                new Scope.OfItems(new GoodsSelection.OfRanges(flags.stream()
                                 .map(RecallFlag::target)
-                                .map(items -> new Selection.Range(items.target(), items.first(), items.last()))
+                                .map(items -> new GoodsSelection.Range(items.target(), items.first(), items.last()))
                                 .toList())
                         .items());
         };

@@ -6,8 +6,8 @@ import com.jitrace.app.sync.document.CommitmentOpening;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.SaleQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.Dependent;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /** Finds the sold items of the recalls in force, in the open database of their brand. */
 @Dependent
 class RecalledSaleQueries {
-    private record Found(long recall, String ref, Run.Span items, SaleQueries.Sale sale) {}
+    private record Found(long recall, String ref, ItemStateRun.Span items, SaleQueries.Sale sale) {}
 
     private final ReadModelQueries readModelQueries;
     private final ProductRepository productRepository;
@@ -119,7 +119,7 @@ class RecalledSaleQueries {
                             first = open.nextSetBit(first)) {
                         int last = Math.min(sale.lastIndex(), open.nextClearBit(first) - 1);
                         if (party.isEmpty() || party.equals(sale.author()) || party.equals(sale.seller())) {
-                            found.add(new Found(recall, ref, new Run.Span(first, last), sale));
+                            found.add(new Found(recall, ref, new ItemStateRun.Span(first, last), sale));
                         }
                         open.clear(first, last + 1);
                     }

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.recalllist;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.jitrace.app.goods.adoption.AdoptionQueries;
+import com.jitrace.app.goods.adoption.AdoptedBatchQueries;
 import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.code.CodeRevealService;
 import com.jitrace.app.goods.code.CodeRevealService.CodePurpose;
@@ -45,7 +45,7 @@ class RecalledCodeFinder {
             List<String> batches,
             List<String> unlisted,
             Map<String, BitSet> items,
-            CodeFilter filter) {
+            RecalledCodeFilter filter) {
         int bytes() {
             return ENTRY_BYTES_MIN
                     + filter.size()
@@ -64,7 +64,7 @@ class RecalledCodeFinder {
     private final ReadModelQueries readModelQueries;
     private final CodeRevealService codeRevealService;
     private final Clock clock;
-    private final AdoptionQueries adoptionQueries;
+    private final AdoptedBatchQueries adoptedBatchQueries;
     private final CodeBatchRepository codeBatchRepository;
     private final RecalledItemQueries recalledItemQueries;
 
@@ -74,14 +74,14 @@ class RecalledCodeFinder {
             ReadModelQueries readModelQueries,
             CodeRevealService codeRevealService,
             Clock clock,
-            AdoptionQueries adoptionQueries,
+            AdoptedBatchQueries adoptedBatchQueries,
             CodeBatchRepository codeBatchRepository,
             RecalledItemQueries recalledItemQueries) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.codeRevealService = codeRevealService;
         this.clock = clock;
-        this.adoptionQueries = adoptionQueries;
+        this.adoptedBatchQueries = adoptedBatchQueries;
         this.codeBatchRepository = codeBatchRepository;
         this.recalledItemQueries = recalledItemQueries;
     }
@@ -108,7 +108,7 @@ class RecalledCodeFinder {
         List<String> batches = new ArrayList<>();
         List<String> unlisted = new ArrayList<>();
         Map<String, BitSet> items = new TreeMap<>();
-        Set<String> adopted = adoptionQueries.batches();
+        Set<String> adopted = adoptedBatchQueries.batches();
         int room = FILTER_ITEMS_MAX;
         for (Map.Entry<String, BitSet> batch :
                 new TreeMap<>(recalledItemQueries.of(List.copyOf(sizes.keySet()))).entrySet()) {
@@ -123,22 +123,22 @@ class RecalledCodeFinder {
                 room -= count;
             }
         }
-        CodeFilter filter = old.filter(before -> before.items().equals(items))
+        RecalledCodeFilter filter = old.filter(before -> before.items().equals(items))
                 .map(Snapshot::filter)
                 .orElseGet(() -> filter(brand, items));
         return new Snapshot(cursor, clock.millis(), batches, unlisted, items, filter);
     }
 
-    private CodeFilter filter(OrganisationId brand, Map<String, BitSet> items) {
+    private RecalledCodeFilter filter(OrganisationId brand, Map<String, BitSet> items) {
         LongStream.Builder hashes = LongStream.builder();
         items.forEach((ref, indexes) -> {
             CodeRevealService.RevealedCodes codes =
                     codeRevealService.openOwn(brand, CodePurpose.RECALL_FILTER, ref, indexes.cardinality());
             indexes.stream().forEach(index -> {
-                hashes.add(CodeFilter.hash(codes.code(index)));
-                codes.serial(index).ifPresent(serial -> hashes.add(CodeFilter.hash(serial.name())));
+                hashes.add(RecalledCodeFilter.hash(codes.code(index)));
+                codes.serial(index).ifPresent(serial -> hashes.add(RecalledCodeFilter.hash(serial.name())));
             });
         });
-        return new CodeFilter(hashes.build().toArray());
+        return new RecalledCodeFilter(hashes.build().toArray());
     }
 }

@@ -1,18 +1,18 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.supply.decision.PartItem;
-import com.jitrace.app.supply.decision.ScanFacts;
+import com.jitrace.app.supply.decision.GatePartItem;
+import com.jitrace.app.supply.decision.GateScanFacts;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.app.supply.hold.BlockedPartFinder;
 import com.jitrace.app.supply.hold.PartObstacles;
+import com.jitrace.app.supply.part.GatePartRecordQueries;
 import com.jitrace.app.supply.part.PartDrawRepository;
-import com.jitrace.app.supply.part.RecordFactQueries;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.PartOriginQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -34,7 +34,7 @@ final class CertifiedPartReader {
     private final SupplierAuthorisation authority;
     private final long now;
     private final BlockedPartFinder blocked;
-    private final RecordFactQueries records;
+    private final GatePartRecordQueries records;
     private final PartDrawRepository partDrawRepository;
     private final PartOriginQueries partOriginQueries;
     private final UnitRepository unitRepository;
@@ -43,7 +43,7 @@ final class CertifiedPartReader {
     CertifiedPartReader(
             BlockedPartFinder.Factory blockedPartsFactory,
             PartDrawRepository partDrawRepository,
-            RecordFactQueries.Factory recordFactQueriesFactory,
+            GatePartRecordQueries.Factory recordFactQueriesFactory,
             PartOriginQueries partOriginQueries,
             UnitRepository unitRepository,
             ReadModelQueries readModelQueries,
@@ -61,7 +61,7 @@ final class CertifiedPartReader {
     }
 
     /** The parts of these runs, which ascend; none when the batch is not this organisation's. */
-    List<GatePartFacts> of(String ref, List<Run> runs) {
+    List<GatePartFacts> of(String ref, List<ItemStateRun> runs) {
         Optional<CertifiedBatch> certified = readModelQueries.batch(ref);
         if (certified.isEmpty()) {
             return List.of();
@@ -69,7 +69,7 @@ final class CertifiedPartReader {
         Batch batch = new Batch(
                 ref,
                 certified.get().productId(),
-                new Run.Span(runs.getFirst().first(), runs.getLast().last()),
+                new ItemStateRun.Span(runs.getFirst().first(), runs.getLast().last()),
                 runs);
         return runs.stream()
                 .filter(run -> !run.state().status().isEmpty())
@@ -90,9 +90,9 @@ final class CertifiedPartReader {
         private final boolean approved;
         private final BitSet wanted = new BitSet();
         private final Map<Integer, PartOriginQueries.Making> makings = new HashMap<>();
-        private final Map<Integer, RecordFactQueries.RecordFacts> recorded = new HashMap<>();
+        private final Map<Integer, GatePartRecordQueries.RecordFacts> recorded = new HashMap<>();
 
-        Batch(String ref, String product, Run.Span span, List<Run> runs) {
+        Batch(String ref, String product, ItemStateRun.Span span, List<ItemStateRun> runs) {
             this.ref = ref;
             this.product = product;
             this.approved = !partDrawRepository.isFromWithdrawnSource(ref);
@@ -115,24 +115,24 @@ final class CertifiedPartReader {
                     index -> wanted.nextSetBit(index + 1));
         }
 
-        Stream<GatePartFacts> parts(Run run) {
+        Stream<GatePartFacts> parts(ItemStateRun run) {
             ItemState state = run.state();
             List<String> units = unitRepository.around(state.unit()).stream()
                     .map(PackedUnit::id)
                     .toList();
             String sender = authority.self().isOwn(state.custodian()) ? "" : state.custodian();
             return IntStream.rangeClosed(run.first(), run.last()).mapToObj(index -> {
-                Optional<RecordFactQueries.RecordFacts> record = Optional.ofNullable(recorded.get(index));
-                Optional<String> enteredFor = record.flatMap(RecordFactQueries.RecordFacts::enteredFor);
+                Optional<GatePartRecordQueries.RecordFacts> record = Optional.ofNullable(recorded.get(index));
+                Optional<String> enteredFor = record.flatMap(GatePartRecordQueries.RecordFacts::enteredFor);
                 return new GatePartFacts(
-                        new PartItem(product, ref, index),
-                        record.map(RecordFactQueries.RecordFacts::lot)
+                        new GatePartItem(product, ref, index),
+                        record.map(GatePartRecordQueries.RecordFacts::lot)
                                 .filter(lot -> !lot.isEmpty())
                                 .orElse(state.lot()),
                         enteredFor.filter(maker -> sender.isEmpty()).orElse(sender),
                         units.isEmpty() ? "" : units.getLast(),
                         facts(index, state, warnings(run, index), enteredFor),
-                        PartStanding.UNSEEN.and(record.stream()
+                        GatePartState.UNSEEN.and(record.stream()
                                 .flatMap(one -> one.deviations().stream())
                                 .map(one -> new SpecificationDeviation(true, one))
                                 .toList()),
@@ -140,9 +140,9 @@ final class CertifiedPartReader {
             });
         }
 
-        private ScanFacts.Warnings warnings(Run run, int index) {
+        private GateScanFacts.Warnings warnings(ItemStateRun run, int index) {
             Set<PartObstacles.Obstacle> found = obstacles.of(run, index);
-            return new ScanFacts.Warnings(
+            return new GateScanFacts.Warnings(
                     found.contains(PartObstacles.Obstacle.RECALLED)
                             || found.contains(PartObstacles.Obstacle.RECALLED_INSIDE),
                     found.contains(PartObstacles.Obstacle.HELD) || found.contains(PartObstacles.Obstacle.HELD_INSIDE),
@@ -151,12 +151,12 @@ final class CertifiedPartReader {
         }
 
         /** @param enteredFor is judged in place of the manufacturer, which has signed for it */
-        private ScanFacts.Known facts(
-                int index, ItemState state, ScanFacts.Warnings warnings, Optional<String> enteredFor) {
+        private GateScanFacts.Known facts(
+                int index, ItemState state, GateScanFacts.Warnings warnings, Optional<String> enteredFor) {
             PartOriginQueries.Making made = Optional.ofNullable(makings.get(index))
                     .map(signed -> enteredFor.map(signed::by).orElse(signed))
                     .orElse(null);
-            return new ScanFacts.Known(
+            return new GateScanFacts.Known(
                     product,
                     PartFactCollector.whereabouts(authority.self(), state),
                     made != null && may(new Question(made.author(), made.act(), product, made.region(), made.time())),
@@ -174,7 +174,7 @@ final class CertifiedPartReader {
     static class Factory {
         private final BlockedPartFinder.Factory blockedPartsFactory;
         private final PartDrawRepository partDrawRepository;
-        private final RecordFactQueries.Factory recordFactQueriesFactory;
+        private final GatePartRecordQueries.Factory recordFactQueriesFactory;
         private final PartOriginQueries partOriginQueries;
         private final UnitRepository unitRepository;
 
@@ -182,7 +182,7 @@ final class CertifiedPartReader {
         Factory(
                 BlockedPartFinder.Factory blockedPartsFactory,
                 PartDrawRepository partDrawRepository,
-                RecordFactQueries.Factory recordFactQueriesFactory,
+                GatePartRecordQueries.Factory recordFactQueriesFactory,
                 PartOriginQueries partOriginQueries,
                 UnitRepository unitRepository) {
             this.blockedPartsFactory = blockedPartsFactory;

@@ -1,16 +1,16 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.decision.GateArrival;
 import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.GatePartItem;
+import com.jitrace.app.supply.decision.GatePartUnit;
 import com.jitrace.app.supply.decision.GateRefusalReason;
-import com.jitrace.app.supply.decision.PartItem;
+import com.jitrace.app.supply.decision.GateScanFacts;
 import com.jitrace.app.supply.decision.PartState;
-import com.jitrace.app.supply.decision.PartUnit;
-import com.jitrace.app.supply.decision.ScanFacts;
 import com.jitrace.app.supply.gate.GatePartNumbers;
 import com.jitrace.app.supply.gate.GatePartRepository;
 import com.jitrace.app.supply.gate.ReceivingGate;
@@ -40,9 +40,9 @@ public class GateClearingService {
     public record Cleared(int in, int out) implements Outcome {}
 
     /** Nothing was changed. */
-    public record NotCleared(Refusal refusal) implements Outcome {
+    public record NotCleared(MovementRefusal refusal) implements Outcome {
         public NotCleared(String code) {
-            this(new Refusal("", code));
+            this(new MovementRefusal("", code));
         }
 
         public String code() {
@@ -62,7 +62,7 @@ public class GateClearingService {
     private final ReceivingGateRepository receivingGateRepository;
     private final PartRepository partRepository;
     private final GateCountRepository gateCountRepository;
-    private final GateMemoryRepository gateMemoryRepository;
+    private final GatePartStateRepository gatePartStateRepository;
 
     @Inject
     GateClearingService(
@@ -75,7 +75,7 @@ public class GateClearingService {
             ReceivingGateRepository receivingGateRepository,
             PartRepository partRepository,
             GateCountRepository gateCountRepository,
-            GateMemoryRepository gateMemoryRepository) {
+            GatePartStateRepository gatePartStateRepository) {
         this.unitOfWork = unitOfWork;
         this.readModelQueries = readModelQueries;
         this.partFactCollector = partFactCollector;
@@ -85,7 +85,7 @@ public class GateClearingService {
         this.receivingGateRepository = receivingGateRepository;
         this.partRepository = partRepository;
         this.gateCountRepository = gateCountRepository;
-        this.gateMemoryRepository = gateMemoryRepository;
+        this.gatePartStateRepository = gatePartStateRepository;
     }
 
     /**
@@ -95,11 +95,11 @@ public class GateClearingService {
      * @param words the reason, 1 to 300 characters, which the sender reads
      */
     public Outcome sendBack(String goods, String words) {
-        if (words.isBlank() || words.length() > DecisionRecord.WORDS_CHARACTERS_MAX) {
+        if (words.isBlank() || words.length() > GateDecisionRecord.WORDS_CHARACTERS_MAX) {
             return new NotCleared("receiving.words");
         }
-        OwnParties self = partFactCollector.self(unitOfWork.user().organisation());
-        Optional<Refusal> refusal = refusal(self, Act.SHIP, () -> waiting(self, goods));
+        OrganisationParties self = partFactCollector.self(unitOfWork.user().organisation());
+        Optional<MovementRefusal> refusal = refusal(self, Act.SHIP, () -> waiting(self, goods));
         if (refusal.isPresent()) {
             return new NotCleared(refusal.get());
         }
@@ -111,30 +111,31 @@ public class GateClearingService {
         });
     }
 
-    private Optional<WaitingGoods> waiting(OwnParties self, String goods) {
+    private Optional<WaitingGoods> waiting(OrganisationParties self, String goods) {
         Matcher name = PART.matcher(goods);
         if (name.matches()) {
             return partFactCollector
                     .now(self, name.group(1), Integer.parseInt(name.group(2)))
-                    .filter(part -> part.facts().where() != ScanFacts.Whereabouts.ARRIVING_IN_UNIT)
+                    .filter(part -> part.facts().where() != GateScanFacts.Whereabouts.ARRIVING_IN_UNIT)
                     .filter(part -> lies(part) && !isBuiltIn(part))
                     .map(part -> new WaitingGoods(part.item(), List.of(part.loose())));
         }
         return unitFactCollector
                 .now(self, goods)
                 .filter(GateClearingService::lies)
-                .map(unit ->
-                        new WaitingGoods(new PartUnit(unit.id(), unit.parts().size(), List.of()), unit.parts()));
+                .map(unit -> new WaitingGoods(
+                        new GatePartUnit(unit.id(), unit.parts().size(), List.of()), unit.parts()));
     }
 
     /** Asks the rules for movements, before the gates are locked. */
-    private Optional<Refusal> refusal(OwnParties self, Act act, Supplier<Optional<WaitingGoods>> find) {
+    private Optional<MovementRefusal> refusal(
+            OrganisationParties self, Act act, Supplier<Optional<WaitingGoods>> find) {
         Optional<GateMovement> movement = unitOfWork.inDatabaseOf(
                 self.organisation(),
                 () -> find.get()
                         .map(found -> new GateMovement(
                                 act,
-                                gateMemoryRepository.gate(found.parts()).region(),
+                                gatePartStateRepository.gate(found.parts()).region(),
                                 found.arrival().goods(),
                                 found.parts())));
         return movement.flatMap(one -> partFactCollector.refusal(self.organisation(), one));
@@ -150,19 +151,19 @@ public class GateClearingService {
     static boolean lies(GatePartFacts part) {
         return part.isArriving()
                 ? part.standing().state() != PartState.UNSEEN
-                : part.facts().where() == ScanFacts.Whereabouts.HERE
+                : part.facts().where() == GateScanFacts.Whereabouts.HERE
                         && part.standing().reasons().contains(GateRefusalReason.PUT_ASIDE);
     }
 
     private static boolean lies(GateUnitFacts unit) {
-        return unit.where() == ScanFacts.Whereabouts.ARRIVING
+        return unit.where() == GateScanFacts.Whereabouts.ARRIVING
                 ? unit.parts().stream().anyMatch(GateClearingService::lies)
-                : unit.where() == ScanFacts.Whereabouts.HERE
+                : unit.where() == GateScanFacts.Whereabouts.HERE
                         && !unit.parts().isEmpty()
                         && unit.parts().stream().allMatch(part -> !part.isArriving() && lies(part));
     }
 
-    private Outcome sendBack(OwnParties self, GateArrival arrival, List<GatePartFacts> parts, String words) {
+    private Outcome sendBack(OrganisationParties self, GateArrival arrival, List<GatePartFacts> parts, String words) {
         if (parts.getFirst().sender().isEmpty()) {
             return new NotCleared("receiving.no-sender");
         }
@@ -174,7 +175,7 @@ public class GateClearingService {
                                 .reasons()))
                 .toList();
         gateDecisionLog.enter(
-                gateMemoryRepository.gate(parts),
+                gatePartStateRepository.gate(parts),
                 self.brandParty(),
                 unitOfWork.user(),
                 new GateDecisionLog.Entry(
@@ -189,8 +190,8 @@ public class GateClearingService {
 
     /** Opens a unit that was put aside. Its good parts come in if their sample is measured; all others stay at the gate, loose. */
     public Outcome open(String unit) {
-        OwnParties self = partFactCollector.self(unitOfWork.user().organisation());
-        Optional<Refusal> refusal = refusal(self, Act.RECEIVE, () -> waiting(self, unit));
+        OrganisationParties self = partFactCollector.self(unitOfWork.user().organisation());
+        Optional<MovementRefusal> refusal = refusal(self, Act.RECEIVE, () -> waiting(self, unit));
         if (refusal.isPresent()) {
             return new NotCleared(refusal.get());
         }
@@ -198,14 +199,14 @@ public class GateClearingService {
             receivingGateRepository.lockAll();
             return unitFactCollector
                     .now(self, unit)
-                    .filter(found -> found.where() == ScanFacts.Whereabouts.ARRIVING && lies(found))
+                    .filter(found -> found.where() == GateScanFacts.Whereabouts.ARRIVING && lies(found))
                     .map(found -> open(self, found))
                     .orElse(GONE);
         });
     }
 
-    private Outcome open(OwnParties self, GateUnitFacts unit) {
-        ReceivingGate gate = gateMemoryRepository.gate(unit.parts());
+    private Outcome open(OrganisationParties self, GateUnitFacts unit) {
+        ReceivingGate gate = gatePartStateRepository.gate(unit.parts());
         if (gate.isClosed()) {
             return new NotCleared("receiving.no-gate");
         }
@@ -230,7 +231,7 @@ public class GateClearingService {
                     return in ? part.becomes(PartState.IN, own) : part.loose().becomes(PartState.FETCH, own);
                 })
                 .toList();
-        PartUnit arrival = unit.arrival(expected);
+        GatePartUnit arrival = unit.arrival(expected);
         gateDecisionLog.enter(
                 gate,
                 self.brandParty(),
@@ -247,8 +248,8 @@ public class GateClearingService {
 
     private String name(GateArrival arrival) {
         return switch (arrival) {
-            case PartItem item -> item.ref() + "/" + item.index();
-            case PartUnit unit -> unitFactCollector.label(unit.id());
+            case GatePartItem item -> item.ref() + "/" + item.index();
+            case GatePartUnit unit -> unitFactCollector.label(unit.id());
         };
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
 import com.jitrace.app.supply.decision.GateArrival;
 import com.jitrace.app.supply.decision.GateDecision;
@@ -31,7 +31,7 @@ class GateDecisionLog {
 
     /** A decision to be stored, with the parts as it leaves them. */
     record Entry(
-            DecisionRecord.Scan scan,
+            GateDecisionRecord.Scan scan,
             Optional<? extends GateArrival> arrival,
             GateDecision decision,
             List<GatePartFacts> parts,
@@ -46,7 +46,7 @@ class GateDecisionLog {
     private final Clock clock;
     private final DocumentRepository documentRepository;
     private final IdGenerator idGenerator;
-    private final GateMemoryRepository gateMemoryRepository;
+    private final GatePartStateRepository gatePartStateRepository;
     private final GateScanRepository gateScanRepository;
 
     @Inject
@@ -55,13 +55,13 @@ class GateDecisionLog {
             Clock clock,
             DocumentRepository documentRepository,
             IdGenerator idGenerator,
-            GateMemoryRepository gateMemoryRepository,
+            GatePartStateRepository gatePartStateRepository,
             GateScanRepository gateScanRepository) {
         this.outbox = outbox;
         this.clock = clock;
         this.documentRepository = documentRepository;
         this.idGenerator = idGenerator;
-        this.gateMemoryRepository = gateMemoryRepository;
+        this.gatePartStateRepository = gatePartStateRepository;
         this.gateScanRepository = gateScanRepository;
     }
 
@@ -71,8 +71,8 @@ class GateDecisionLog {
      * @param gate locked by this transaction
      * @param brandParty the organisation's own party, which signs
      */
-    GateScan enter(ReceivingGate gate, String brandParty, SignedIn who, Entry entry) {
-        DecisionRecord verdict = new DecisionRecord(
+    GateScan enter(ReceivingGate gate, String brandParty, SignedInUser who, Entry entry) {
+        GateDecisionRecord verdict = new GateDecisionRecord(
                 idGenerator.next(),
                 gate.id(),
                 gate.decisions() + 1,
@@ -98,13 +98,13 @@ class GateDecisionLog {
         GateScan scan = new GateScan(verdict, doc, row);
         gateScanRepository.insert(scan);
         gate.decided(doc);
-        gateMemoryRepository.keep(scan, entry.parts());
+        gatePartStateRepository.keep(scan, entry.parts());
         return scan;
     }
 
     /** The scan of a decision that a person takes about something that was scanned before. */
-    DecisionRecord.Scan later(String seen, String measured) {
-        return new DecisionRecord.Scan(idGenerator.next(), seen, measured, clock.millis());
+    GateDecisionRecord.Scan later(String seen, String measured) {
+        return new GateDecisionRecord.Scan(idGenerator.next(), seen, measured, clock.millis());
     }
 
     private static String subject(Entry entry) {

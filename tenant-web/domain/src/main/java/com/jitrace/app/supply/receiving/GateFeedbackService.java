@@ -11,7 +11,7 @@ import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.GateVerdictKind;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -43,7 +43,7 @@ public class GateFeedbackService {
             List<GateRefusalReason> reasons,
             List<SpecificationDeviation> findings,
             int parts,
-            Run.Span among,
+            ItemStateRun.Span among,
             long at,
             String ruleText) {}
 
@@ -51,7 +51,7 @@ public class GateFeedbackService {
     private final OrganisationDirectory organisationDirectory;
     private final CurrentUser user;
     private final Clock clock;
-    private final GateMemoryRepository gateMemoryRepository;
+    private final GatePartStateRepository gatePartStateRepository;
 
     @Inject
     GateFeedbackService(
@@ -59,12 +59,12 @@ public class GateFeedbackService {
             OrganisationDirectory organisationDirectory,
             CurrentUser user,
             Clock clock,
-            GateMemoryRepository gateMemoryRepository) {
+            GatePartStateRepository gatePartStateRepository) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.user = user;
         this.clock = clock;
-        this.gateMemoryRepository = gateMemoryRepository;
+        this.gatePartStateRepository = gatePartStateRepository;
     }
 
     /** Newest first. */
@@ -83,6 +83,6 @@ public class GateFeedbackService {
 
         return databases.inTransaction(
                 party.tenant(),
-                () -> gateMemoryRepository.answersFor(party, clock.millis(), DAYS_MAX, customer, FOR_THE_CLERK));
+                () -> gatePartStateRepository.answersFor(party, clock.millis(), DAYS_MAX, customer, FOR_THE_CLERK));
     }
 }

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Goods;
@@ -20,6 +20,6 @@ record GateMovement(Act act, String region, Goods goods, List<GatePartFacts> par
                 Movement.Procedure.GATE,
                 act,
                 PlaceInput.read(region, ""),
-                List.of(new BrandShare(brand, true, goods, products, parts.size())));
+                List.of(new SelectionBrandShare(brand, true, goods, products, parts.size())));
     }
 }

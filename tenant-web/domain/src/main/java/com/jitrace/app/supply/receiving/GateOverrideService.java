@@ -4,21 +4,21 @@ import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalHandler;
 import com.jitrace.app.organisation.approval.ApprovalQuestion;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.GatePartItem;
 import com.jitrace.app.supply.decision.GateRefusalReason;
-import com.jitrace.app.supply.decision.PartItem;
 import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.app.supply.gate.GatePartRepository;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.gate.ReceivingGateRepository;
-import com.jitrace.app.supply.specification.Characteristic;
+import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import com.jitrace.chain.block.Executed;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -60,7 +60,7 @@ public class GateOverrideService implements ApprovalHandler {
     private final ProductRepository productRepository;
     private final GatePartRepository gatePartRepository;
     private final ReceivingGateRepository receivingGateRepository;
-    private final ReceivingQueries receivingQueries;
+    private final GateLookupQueries gateLookupQueries;
     private final GateScanRepository gateScanRepository;
 
     @Inject
@@ -73,7 +73,7 @@ public class GateOverrideService implements ApprovalHandler {
             ProductRepository productRepository,
             GatePartRepository gatePartRepository,
             ReceivingGateRepository receivingGateRepository,
-            ReceivingQueries receivingQueries,
+            GateLookupQueries gateLookupQueries,
             GateScanRepository gateScanRepository) {
         this.databases = databases;
         this.partFactCollector = partFactCollector;
@@ -83,7 +83,7 @@ public class GateOverrideService implements ApprovalHandler {
         this.productRepository = productRepository;
         this.gatePartRepository = gatePartRepository;
         this.receivingGateRepository = receivingGateRepository;
-        this.receivingQueries = receivingQueries;
+        this.gateLookupQueries = gateLookupQueries;
         this.gateScanRepository = gateScanRepository;
     }
 
@@ -97,8 +97,8 @@ public class GateOverrideService implements ApprovalHandler {
         if (!isReason(words)) {
             return new NotAsked("receiving.words");
         }
-        SignedIn who = user.required();
-        OwnParties self = partFactCollector.self(who.organisation());
+        SignedInUser who = user.required();
+        OrganisationParties self = partFactCollector.self(who.organisation());
         return databases.inTransaction(who.organisation(), () -> {
             GateScan found = gateScanRepository.find(scan).orElse(null);
             if (found == null) {
@@ -108,7 +108,7 @@ public class GateOverrideService implements ApprovalHandler {
             if (trouble.isPresent()) {
                 return new NotAsked(trouble.get());
             }
-            PartItem item = found.item().orElseThrow();
+            GatePartItem item = found.item().orElseThrow();
             CanonicalJson content = CanonicalJson.EMPTY
                     .with("brandParty", self.brandParty())
                     .with("parties", List.copyOf(self.parties()))
@@ -129,7 +129,7 @@ public class GateOverrideService implements ApprovalHandler {
         if (!isReason(words) || !name.matches()) {
             return new NotAsked(name.matches() ? "receiving.words" : "receiving.no-scan");
         }
-        OwnParties self = partFactCollector.self(user.required().organisation());
+        OrganisationParties self = partFactCollector.self(user.required().organisation());
         Optional<GateScan> judged = databases.inTransaction(self.organisation(), () -> {
             receivingGateRepository.lockAll();
             return partFactCollector
@@ -141,11 +141,11 @@ public class GateOverrideService implements ApprovalHandler {
     }
 
     /** Stores the gate's decision about a part that lies there, if a second person can overrule it. */
-    private Optional<GateScan> judge(OwnParties self, GatePartFacts part) {
+    private Optional<GateScan> judge(OrganisationParties self, GatePartFacts part) {
         String gate =
                 gateScanRepository.find(part.standing().scan()).orElseThrow().gateId();
         GateDecision decision = part.decision(gatePartRepository.expectation(gate));
-        return receivingQueries
+        return gateLookupQueries
                 .lockGate(gate)
                 .filter(open -> decision.isOverridable())
                 .map(open -> gateDecisionLog.enter(
@@ -163,17 +163,17 @@ public class GateOverrideService implements ApprovalHandler {
     }
 
     private static boolean isReason(String words) {
-        return !words.isBlank() && words.length() <= DecisionRecord.WORDS_CHARACTERS_MAX;
+        return !words.isBlank() && words.length() <= GateDecisionRecord.WORDS_CHARACTERS_MAX;
     }
 
     /** For the second person, in no language: the part number, and each deviating value with the specified one. */
-    private String wrong(OwnParties self, PartItem item) {
+    private String wrong(OrganisationParties self, GatePartItem item) {
         String values =
                 partFactCollector.now(self, item.ref(), item.index()).orElseThrow().standing().findings().stream()
                         .map(SpecificationDeviation::deviation)
-                        .map(one ->
-                                one.name() + " " + (one.found().isEmpty() ? "–" : Characteristic.asDrawn(one.found()))
-                                        + " (" + Characteristic.asDrawn(one.expected()) + ")")
+                        .map(one -> one.name() + " "
+                                + (one.found().isEmpty() ? "–" : SpecificationCharacteristic.asDrawn(one.found()))
+                                + " (" + SpecificationCharacteristic.asDrawn(one.expected()) + ")")
                         .distinct()
                         .limit(FINDINGS_SHOWN_MAX)
                         .collect(Collectors.joining("; "));
@@ -182,11 +182,11 @@ public class GateOverrideService implements ApprovalHandler {
     }
 
     /** Key of a text that says why this decision cannot be overruled now; empty when it can. */
-    private Optional<String> trouble(OwnParties self, GateScan scan) {
+    private Optional<String> trouble(OrganisationParties self, GateScan scan) {
         if (scan.item().isEmpty() || !scan.judged().isOverridable()) {
             return Optional.of("receiving.override-never");
         }
-        PartItem item = scan.item().get();
+        GatePartItem item = scan.item().get();
         GatePartFacts part =
                 partFactCollector.now(self, item.ref(), item.index()).orElseThrow();
         List<GateRefusalReason> now =
@@ -219,27 +219,27 @@ public class GateOverrideService implements ApprovalHandler {
 
     /** A second person cannot overrule a rule for movements. */
     @Override
-    public Optional<Hindered> check(SignedIn decider, ApprovalRequest request) {
-        OwnParties self = partFactCollector.self(decider.organisation());
+    public Optional<Hindered> check(SignedInUser decider, ApprovalRequest request) {
+        OrganisationParties self = partFactCollector.self(decider.organisation());
         Optional<GateMovement> receipt = databases.inTransaction(self.organisation(), () -> {
             GateScan scan =
                     gateScanRepository.find(request.content().text("scan")).orElseThrow();
-            PartItem item = scan.item().orElseThrow();
+            GatePartItem item = scan.item().orElseThrow();
             List<GatePartFacts> part = partFactCollector.certified(self, item.ref(), item.index());
-            return receivingQueries.movementAt(scan.gateId(), Act.RECEIVE, item.goods(), part);
+            return gateLookupQueries.movementAt(scan.gateId(), Act.RECEIVE, item.goods(), part);
         });
         return receipt.flatMap(one -> partFactCollector.refusal(self.organisation(), one))
                 .map(refusal -> new Hindered(refusal.code(), refusal.textArguments()));
     }
 
     @Override
-    public Execution execute(SignedIn decider, ApprovalRequest request) {
+    public Execution execute(SignedInUser decider, ApprovalRequest request) {
         CanonicalJson content = request.content();
-        OwnParties self = new OwnParties(
+        OrganisationParties self = new OrganisationParties(
                 decider.organisation(), content.text("brandParty"), new HashSet<>(content.texts("parties")));
         receivingGateRepository.lockAll();
         GateScan scan = gateScanRepository.find(content.text("scan")).orElseThrow();
-        Optional<ReceivingGate> gate = receivingQueries.lockGate(scan.gateId());
+        Optional<ReceivingGate> gate = gateLookupQueries.lockGate(scan.gateId());
         if (gate.isEmpty()) {
             return new Hindered("receiving.no-gate", "");
         }
@@ -250,7 +250,7 @@ public class GateOverrideService implements ApprovalHandler {
         if (trouble.isPresent()) {
             return new Hindered(trouble.get(), "");
         }
-        PartItem item = scan.item().orElseThrow();
+        GatePartItem item = scan.item().orElseThrow();
         GatePartFacts part =
                 partFactCollector.now(self, item.ref(), item.index()).orElseThrow();
         GateScan entered = gateDecisionLog.enter(

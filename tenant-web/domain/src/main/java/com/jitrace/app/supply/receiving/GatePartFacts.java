@@ -1,10 +1,10 @@
 package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.GatePartItem;
 import com.jitrace.app.supply.decision.GateRefusalReason;
-import com.jitrace.app.supply.decision.PartItem;
+import com.jitrace.app.supply.decision.GateScanFacts;
 import com.jitrace.app.supply.decision.PartState;
-import com.jitrace.app.supply.decision.ScanFacts;
 import com.jitrace.app.supply.gate.GatePartNumbers;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Goods;
@@ -22,15 +22,15 @@ import java.util.stream.Collectors;
  * @param entered whether this organisation has signed its record for its supplier
  */
 record GatePartFacts(
-        PartItem item,
+        GatePartItem item,
         String lot,
         String sender,
         String unit,
-        ScanFacts.Known facts,
-        PartStanding standing,
+        GateScanFacts.Known facts,
+        GatePartState standing,
         boolean entered) {
     /** The facts with the lasting reasons; those say nothing about a part that is in. */
-    ScanFacts.Known allFacts() {
+    GateScanFacts.Known allFacts() {
         return facts.where().isPastTheGate() ? facts : facts.with(standing.lasting());
     }
 
@@ -46,8 +46,8 @@ record GatePartFacts(
     }
 
     boolean isArriving() {
-        return facts.where() == ScanFacts.Whereabouts.ARRIVING
-                || facts.where() == ScanFacts.Whereabouts.ARRIVING_IN_UNIT;
+        return facts.where() == GateScanFacts.Whereabouts.ARRIVING
+                || facts.where() == GateScanFacts.Whereabouts.ARRIVING_IN_UNIT;
     }
 
     /** False once a gate has decided about its present delivery. */
@@ -56,7 +56,7 @@ record GatePartFacts(
                 && (standing.state() == PartState.UNSEEN || standing.state() == PartState.RETURNED);
     }
 
-    GatePartFacts with(PartStanding next) {
+    GatePartFacts with(GatePartState next) {
         return new GatePartFacts(item, lot, sender, unit, facts, next, entered);
     }
 
@@ -66,7 +66,7 @@ record GatePartFacts(
 
     /** A part that comes in leaves its findings behind: a person has answered for them. */
     GatePartFacts becomes(PartState state, List<GateRefusalReason> reasons) {
-        return with(new PartStanding(
+        return with(new GatePartState(
                 state,
                 reasons,
                 standing.sample(),
@@ -78,13 +78,13 @@ record GatePartFacts(
     static Goods goods(List<GatePartFacts> parts) {
         return new Goods.Loose(parts.stream()
                 .map(GatePartFacts::item)
-                .collect(Collectors.groupingBy(PartItem::ref, TreeMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(GatePartItem::ref, TreeMap::new, Collectors.toList()))
                 .entrySet()
                 .stream()
                 .map(batch -> new BatchItems(
                         batch.getKey(),
                         Ranges.ofIndices(batch.getValue().stream()
-                                .mapToInt(PartItem::index)
+                                .mapToInt(GatePartItem::index)
                                 .sorted()
                                 .toArray())))
                 .toList());

@@ -32,7 +32,7 @@ record GateSample(PartRepository partRepository, GateCountRepository gateCountRe
             if (isMeasured(some.getKey().productId())) {
                 GateCount count = gateCountRepository.find(some.getKey()).orElse(null);
                 long passed = some.getValue().stream()
-                        .filter(part -> part.standing().sample() == PartStanding.Sample.PASSED)
+                        .filter(part -> part.standing().sample() == GatePartState.Sample.PASSED)
                         .count();
                 missing += Math.max(
                         0,

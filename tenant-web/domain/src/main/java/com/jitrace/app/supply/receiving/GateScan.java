@@ -2,12 +2,12 @@ package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.supply.decision.GateArrival;
 import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.GatePartItem;
+import com.jitrace.app.supply.decision.GatePartUnit;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.GateVerdictKind;
-import com.jitrace.app.supply.decision.PartItem;
-import com.jitrace.app.supply.decision.PartUnit;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
-import com.jitrace.app.supply.specification.Characteristic;
+import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -65,7 +65,7 @@ public class GateScan {
     @SuppressWarnings("NullAway.Init")
     protected GateScan() {}
 
-    GateScan(DecisionRecord verdict, String doc, long outboxId) {
+    GateScan(GateDecisionRecord verdict, String doc, long outboxId) {
         this.id = verdict.id();
         this.gateId = verdict.gateId();
         this.place = verdict.place();
@@ -87,11 +87,11 @@ public class GateScan {
     }
 
     private void of(GateArrival arrival) {
-        if (arrival instanceof PartItem item) {
+        if (arrival instanceof GatePartItem item) {
             productId = item.product();
             ref = item.ref();
             itemIndex = item.index();
-        } else if (arrival instanceof PartUnit unit) {
+        } else if (arrival instanceof GatePartUnit unit) {
             unitId = unit.id();
             unitParts = unit.parts();
             troubles = unit.written().toString();
@@ -126,15 +126,16 @@ public class GateScan {
     }
 
     /** The item; empty for a unit, and when it is no part of this organisation. */
-    public Optional<PartItem> item() {
+    public Optional<GatePartItem> item() {
         return ref == null || productId == null
                 ? Optional.empty()
-                : Optional.of(new PartItem(productId, ref, itemIndex));
+                : Optional.of(new GatePartItem(productId, ref, itemIndex));
     }
 
     /** The unit, if a unit's label was scanned. */
-    public Optional<PartUnit> unit() {
-        return Optional.ofNullable(unitId).map(known -> new PartUnit(known, unitParts, PartUnit.read(troubles)));
+    public Optional<GatePartUnit> unit() {
+        return Optional.ofNullable(unitId)
+                .map(known -> new GatePartUnit(known, unitParts, GatePartUnit.read(troubles)));
     }
 
     public GateVerdictKind decision() {
@@ -222,7 +223,7 @@ public class GateScan {
         return decidedByName;
     }
 
-    static CanonicalJson document(DecisionRecord verdict, String previous) {
+    static CanonicalJson document(GateDecisionRecord verdict, String previous) {
         CanonicalJson document = CanonicalJson.EMPTY
                 .with("at", verdict.decidedAt())
                 .with("by", verdict.by().accountId())
@@ -243,10 +244,10 @@ public class GateScan {
                 verdict.overrules().map(id -> document.with("overrules", id)).orElse(document));
     }
 
-    private static CanonicalJson withUnit(DecisionRecord verdict, CanonicalJson document) {
+    private static CanonicalJson withUnit(GateDecisionRecord verdict, CanonicalJson document) {
         return verdict.arrival()
-                .filter(PartUnit.class::isInstance)
-                .map(PartUnit.class::cast)
+                .filter(GatePartUnit.class::isInstance)
+                .map(GatePartUnit.class::cast)
                 .map(unit -> document.with("troubles", unit.written())
                         .with("unit", unit.id())
                         .with("unitParts", unit.parts()))
@@ -264,6 +265,6 @@ public class GateScan {
     }
 
     public static String shown(String name, String value, String unit) {
-        return (name + " " + value + " " + (unit.equals("1") ? "" : Characteristic.asDrawn(unit))).strip();
+        return (name + " " + value + " " + (unit.equals("1") ? "" : SpecificationCharacteristic.asDrawn(unit))).strip();
     }
 }

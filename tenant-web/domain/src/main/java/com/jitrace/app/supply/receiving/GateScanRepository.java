@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.supply.decision.GateArrival;
-import com.jitrace.app.supply.decision.PartItem;
-import com.jitrace.app.supply.decision.PartUnit;
+import com.jitrace.app.supply.decision.GatePartItem;
+import com.jitrace.app.supply.decision.GatePartUnit;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -24,13 +24,13 @@ class GateScanRepository {
         this.session = session;
     }
 
-    boolean isObserved(DecisionRecord verdict, GateArrival arrival) {
+    boolean isObserved(GateDecisionRecord verdict, GateArrival arrival) {
         if (verdict.decision().moves()) {
             return false;
         }
         Query<Long> same = session.createQuery(
                         "select count(s) from GateScan s where "
-                                + (arrival instanceof PartUnit
+                                + (arrival instanceof GatePartUnit
                                         ? "s.unitId = :unit"
                                         : "s.ref = :ref and s.itemIndex = :index")
                                 + " and s.gateId = :gate and s.decision = :decision"
@@ -42,9 +42,9 @@ class GateScanRepository {
                         "reasons",
                         verdict.decision().reasons().stream().map(Enum::name).collect(Collectors.joining(" ")))
                 .setParameter("since", verdict.decidedAt() - OBSERVED_AGAIN_MILLIS);
-        if (arrival instanceof PartUnit unit) {
+        if (arrival instanceof GatePartUnit unit) {
             same.setParameter("unit", unit.id());
-        } else if (arrival instanceof PartItem item) {
+        } else if (arrival instanceof GatePartItem item) {
             same.setParameter("ref", item.ref()).setParameter("index", item.index());
         }
         return same.getSingleResult() > 0;

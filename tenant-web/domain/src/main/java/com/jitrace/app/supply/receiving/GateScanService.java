@@ -4,25 +4,25 @@ import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.movement.MovementRuling;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.decision.GateArrival;
 import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.GatePartItem;
 import com.jitrace.app.supply.decision.GateRefusalReason;
-import com.jitrace.app.supply.decision.PartItem;
-import com.jitrace.app.supply.decision.ScanFacts;
+import com.jitrace.app.supply.decision.GateScanFacts;
 import com.jitrace.app.supply.decision.ScanRequest;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.app.supply.gate.GatePartNumbers;
 import com.jitrace.app.supply.gate.GatePartRepository;
 import com.jitrace.app.supply.gate.ReceivingGate;
-import com.jitrace.app.supply.part.MakerQueries;
+import com.jitrace.app.supply.part.PartMakerQueries;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.supply.specification.Specification;
@@ -73,7 +73,7 @@ public class GateScanService {
     }
 
     /** No decision yet: this part belongs to the sample and must be measured first. */
-    public record MeasurementsAsked(String clientId, PartItem item, Specification specification, String product)
+    public record MeasurementsAsked(String clientId, GatePartItem item, Specification specification, String product)
             implements Answer {}
 
     /** The organisation has no such gate, or it is closed. */
@@ -86,11 +86,11 @@ public class GateScanService {
     private final GateDecisionLog gateDecisionLog;
     private final RepeatedCodeHandler repeatedCodeHandler;
     private final GatePartRepository gatePartRepository;
-    private final MakerQueries makerQueries;
+    private final PartMakerQueries partMakerQueries;
     private final PartRepository partRepository;
     private final GateCountRepository gateCountRepository;
-    private final GateMemoryRepository gateMemoryRepository;
-    private final ReceivingQueries receivingQueries;
+    private final GatePartStateRepository gatePartStateRepository;
+    private final GateLookupQueries gateLookupQueries;
     private final WaitingScanRepository waitingScanRepository;
     private final GateScanRepository gateScanRepository;
 
@@ -103,11 +103,11 @@ public class GateScanService {
             GateDecisionLog gateDecisionLog,
             RepeatedCodeHandler repeatedCodeHandler,
             GatePartRepository gatePartRepository,
-            MakerQueries makerQueries,
+            PartMakerQueries partMakerQueries,
             PartRepository partRepository,
             GateCountRepository gateCountRepository,
-            GateMemoryRepository gateMemoryRepository,
-            ReceivingQueries receivingQueries,
+            GatePartStateRepository gatePartStateRepository,
+            GateLookupQueries gateLookupQueries,
             WaitingScanRepository waitingScanRepository,
             GateScanRepository gateScanRepository) {
         this.repeatedCodeHandler = repeatedCodeHandler;
@@ -117,11 +117,11 @@ public class GateScanService {
         this.partFactCollector = partFactCollector;
         this.gateDecisionLog = gateDecisionLog;
         this.gatePartRepository = gatePartRepository;
-        this.makerQueries = makerQueries;
+        this.partMakerQueries = partMakerQueries;
         this.partRepository = partRepository;
         this.gateCountRepository = gateCountRepository;
-        this.gateMemoryRepository = gateMemoryRepository;
-        this.receivingQueries = receivingQueries;
+        this.gatePartStateRepository = gatePartStateRepository;
+        this.gateLookupQueries = gateLookupQueries;
         this.waitingScanRepository = waitingScanRepository;
         this.gateScanRepository = gateScanRepository;
     }
@@ -132,8 +132,8 @@ public class GateScanService {
         if (scans.size() > ScanRequest.SCANS_MAX) {
             throw new IllegalArgumentException(scans.size() + " scans at once");
         }
-        SignedIn who = unitOfWork.user();
-        OwnParties self = partFactCollector.self(who.organisation());
+        SignedInUser who = unitOfWork.user();
+        OrganisationParties self = partFactCollector.self(who.organisation());
         List<Answer> answers = new ArrayList<>();
         Map<String, Code> codes = codeLookup.read(
                 who.organisation(), scans.stream().map(ScanRequest::seen).toList());
@@ -145,7 +145,7 @@ public class GateScanService {
             MovementRuling ofRules = ruling(who.organisation(), seen);
             Answer answer = unitOfWork.inDatabaseOf(
                     who.organisation(),
-                    () -> receivingQueries
+                    () -> gateLookupQueries
                             .lockGate(gate)
                             .map(held -> one(held, asked, seen, ofRules))
                             .orElseGet(NoGate::new));
@@ -171,13 +171,13 @@ public class GateScanService {
 
     /** Judges those of these scans whose records have come. A good part is not accepted until it is fetched from among the others and scanned. */
     void judgeAgain(OrganisationId organisation, List<WaitingScanRepository.WaitingScan> scans) {
-        OwnParties self = partFactCollector.self(organisation);
+        OrganisationParties self = partFactCollector.self(organisation);
         Map<String, Code> codes = codeLookup.read(
                 organisation,
                 scans.stream().map(WaitingScanRepository.WaitingScan::seen).toList());
         scans.stream().filter(waiting -> codes.containsKey(waiting.seen())).forEach(waiting -> {
             Asked asked = new Asked(
-                    new SignedIn(waiting.accountId(), organisation.value(), "JiTrace", "", Set.of(Role.CLERK)),
+                    new SignedInUser(waiting.accountId(), organisation.value(), "JiTrace", "", Set.of(Role.CLERK)),
                     self,
                     ScanRequest.putAside(waiting.seen()),
                     unitOfWork.newId(),
@@ -187,9 +187,9 @@ public class GateScanService {
                 MovementRuling ofRules = ruling(organisation, seen);
                 unitOfWork.inDatabaseOf(
                         organisation,
-                        () -> receivingQueries
+                        () -> gateLookupQueries
                                 .lockGate(waiting.gateId())
-                                .filter(gate -> gateMemoryRepository
+                                .filter(gate -> gatePartStateRepository
                                         .complete(seen.part(), seen.height())
                                         .getFirst()
                                         .isUndecided())
@@ -200,7 +200,8 @@ public class GateScanService {
         });
     }
 
-    private record Asked(SignedIn who, OwnParties self, ScanRequest scan, String clientId, Optional<Code> code) {}
+    private record Asked(
+            SignedInUser who, OrganisationParties self, ScanRequest scan, String clientId, Optional<Code> code) {}
 
     /**
      * What was read before the gate was locked.
@@ -214,7 +215,7 @@ public class GateScanService {
      */
     private record Seen(
             long height,
-            ScanFacts otherwise,
+            GateScanFacts otherwise,
             List<GatePartFacts> part,
             GatePartNumbers expected,
             Optional<GateUnitFacts> unit,
@@ -231,7 +232,7 @@ public class GateScanService {
         ScannedText reading = asked.code()
                 .<ScannedText>map(ScannedText.Read::new)
                 .orElseGet(() -> ScannedText.of(asked.scan().seen()));
-        Optional<PartItem> item = reading.found()
+        Optional<GatePartItem> item = reading.found()
                 .flatMap(code -> codeLookup.locate(asked.who().organisation(), code))
                 .map(GateScanService::item);
         // some codes look like an SSCC, so a known item comes first
@@ -242,12 +243,12 @@ public class GateScanService {
                         found -> partFactCollector.certified(asked.self(), found.ref(), found.index()))
                 .orElse(List.of());
         GatePartNumbers expected = gatePartRepository.expectation(gate);
-        ScanFacts otherwise = nothingKnown(reading, asked.scan().seen());
+        GateScanFacts otherwise = nothingKnown(reading, asked.scan().seen());
         boolean lacksRecord = part.isEmpty()
                 ? unit.isEmpty()
-                        && otherwise instanceof ScanFacts.Mistyped
+                        && otherwise instanceof GateScanFacts.Mistyped
                         && ScannedText.mayBeMark(asked.scan().seen())
-                        && makerQueries.anyHasMarks(expected.products())
+                        && partMakerQueries.anyHasMarks(expected.products())
                 : partFactCollector.lacksRecord(asked.self(), part.getFirst());
         return new Seen(
                 height,
@@ -260,7 +261,7 @@ public class GateScanService {
                                 unit.stream()
                                         .flatMap(found -> found.parts().stream())
                                         .map(GatePartFacts::item))
-                        .map(PartItem::product)
+                        .map(GatePartItem::product)
                         .distinct()
                         .toList(),
                 receipt(gate, part, unit),
@@ -269,12 +270,12 @@ public class GateScanService {
 
     private Optional<GateMovement> receipt(String gate, List<GatePartFacts> part, Optional<GateUnitFacts> unit) {
         if (unit.isPresent()) {
-            return receivingQueries.movementAt(
+            return gateLookupQueries.movementAt(
                     gate, Act.RECEIVE, Goods.unit(unit.get().id()), unit.get().parts());
         }
         return part.isEmpty()
                 ? Optional.empty()
-                : receivingQueries.movementAt(gate, Act.RECEIVE, GatePartFacts.goods(part), part);
+                : gateLookupQueries.movementAt(gate, Act.RECEIVE, GatePartFacts.goods(part), part);
     }
 
     private Answer one(ReceivingGate gate, Asked asked, Seen seen, MovementRuling ofRules) {
@@ -285,37 +286,37 @@ public class GateScanService {
         return judge(gate, asked, seen, ofRules);
     }
 
-    private static PartItem item(IssuedItem found) {
-        return new PartItem(found.productId(), found.ref(), found.index());
+    private static GatePartItem item(IssuedItem found) {
+        return new GatePartItem(found.productId(), found.ref(), found.index());
     }
 
-    private ScanFacts nothingKnown(ScannedText reading, String seen) {
+    private GateScanFacts nothingKnown(ScannedText reading, String seen) {
         if (reading instanceof ScannedText.Nothing) {
-            return new ScanFacts.NoCode();
+            return new GateScanFacts.NoCode();
         }
         return reading instanceof ScannedText.Mistyped && !unitFactCollector.isLabel(seen)
-                ? new ScanFacts.Mistyped()
-                : new ScanFacts.Unknown();
+                ? new GateScanFacts.Mistyped()
+                : new GateScanFacts.Unknown();
     }
 
     private Answer judge(ReceivingGate gate, Asked asked, Seen seen, MovementRuling ofRules) {
 
-        ScanRules rules = new ScanRules(
+        GateScanRules rules = new GateScanRules(
                 new GateSample(partRepository, gateCountRepository, gate),
                 seen.expected(),
                 asked.scan(),
                 !ofRules.refusals().isEmpty());
         if (seen.unit().isPresent()) {
-            GateUnitFacts unit = seen.unit().get().completed(gateMemoryRepository, seen.height());
+            GateUnitFacts unit = seen.unit().get().completed(gatePartStateRepository, seen.height());
             return store(gate, asked, Optional.of(unit.arrival(seen.expected())), rules.of(unit), ofRules);
         }
         if (seen.part().isEmpty()) {
             GateDecision unknown = GateDecision.of(seen.otherwise(), seen.expected())
                     .after(asked.scan().offline());
-            return storeOrWait(gate, asked, seen, ScanRules.Ruling.only(unknown), ofRules);
+            return storeOrWait(gate, asked, seen, GateScanRules.Ruling.only(unknown), ofRules);
         }
         GatePartFacts part =
-                gateMemoryRepository.complete(seen.part(), seen.height()).getFirst();
+                gatePartStateRepository.complete(seen.part(), seen.height()).getFirst();
         Optional<Specification> question = rules.question(part);
         if (question.isEmpty()) {
             Decided decided = storeOrWait(gate, asked, seen, rules.of(part), ofRules);
@@ -323,22 +324,22 @@ public class GateScanService {
             return decided;
         }
         if (part.unit().isEmpty()) {
-            gateMemoryRepository.awaitMeasurement(gate, part, unitOfWork.now());
+            gatePartStateRepository.awaitMeasurement(gate, part, unitOfWork.now());
         }
         return new MeasurementsAsked(asked.clientId(), part.item(), question.get(), "");
     }
 
     private Decided storeOrWait(
-            ReceivingGate gate, Asked asked, Seen seen, ScanRules.Ruling ruling, MovementRuling ofRules) {
+            ReceivingGate gate, Asked asked, Seen seen, GateScanRules.Ruling ruling, MovementRuling ofRules) {
         Optional<GateArrival> part =
                 seen.part().stream().<GateArrival>map(GatePartFacts::item).findFirst();
         Optional<GateDecision> waiting =
                 ruling.decision().awaitingRecord(part.isPresent()).filter(any -> seen.lacksRecord());
         Decided decided =
-                store(gate, asked, part, waiting.map(ScanRules.Ruling::only).orElse(ruling), ofRules);
+                store(gate, asked, part, waiting.map(GateScanRules.Ruling::only).orElse(ruling), ofRules);
         if (waiting.isPresent()) {
             waitingScanRepository.add(
-                    LabelText.code(asked.scan().seen())
+                    ScannedLabelText.code(asked.scan().seen())
                             .map(Code::value)
                             .orElse(asked.scan().seen()),
                     decided.scan(),
@@ -351,11 +352,11 @@ public class GateScanService {
             ReceivingGate gate,
             Asked asked,
             Optional<GateArrival> arrival,
-            ScanRules.Ruling ruling,
+            GateScanRules.Ruling ruling,
             MovementRuling ofRules) {
-        Optional<Refusal> refusal = ruling.parts().stream()
+        Optional<MovementRefusal> refusal = ruling.parts().stream()
                 .flatMap(part -> part.facts().warnings().expired().stream())
-                .map(day -> new Refusal("", "assembly.expired").withArguments(day.toString()))
+                .map(day -> new MovementRefusal("", "assembly.expired").withArguments(day.toString()))
                 .findFirst()
                 .or(() -> ofRules.refusals().stream().findFirst())
                 .filter(one -> ruling.decision().reasons().contains(GateRefusalReason.AGAINST_RULE));
@@ -378,14 +379,14 @@ public class GateScanService {
     }
 
     /** The text becomes part of the decision's document, which has one language. */
-    private static String words(Refusal refusal) {
+    private static String words(MovementRefusal refusal) {
         String sentence = refusal.sentence(Texts.in(Language.ENGLISH));
-        return sentence.substring(0, Math.min(sentence.length(), DecisionRecord.WORDS_CHARACTERS_MAX));
+        return sentence.substring(0, Math.min(sentence.length(), GateDecisionRecord.WORDS_CHARACTERS_MAX));
     }
 
-    private DecisionRecord.Scan kept(Asked asked) {
+    private GateDecisionRecord.Scan kept(Asked asked) {
         long now = unitOfWork.now();
-        return new DecisionRecord.Scan(
+        return new GateDecisionRecord.Scan(
                 asked.clientId(),
                 legible(asked.scan().seen()),
                 asked.scan().measured().map(GateScanService::written).orElse(""),

@@ -5,7 +5,7 @@ import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeRevealService;
 import com.jitrace.app.goods.code.CodeRevealService.CodePurpose;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.GateRefusalReason;
@@ -15,8 +15,8 @@ import com.jitrace.app.supply.gate.GatePartRepository;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.sync.readmodel.ItemRun;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -40,8 +40,8 @@ class GateSnapshotCollector {
     private final GatePartRepository gatePartRepository;
     private final PartRepository partRepository;
     private final GateCountRepository gateCountRepository;
-    private final GateMemoryRepository gateMemoryRepository;
-    private final ReceivingQueries receivingQueries;
+    private final GatePartStateRepository gatePartStateRepository;
+    private final GateLookupQueries gateLookupQueries;
 
     @Inject
     GateSnapshotCollector(
@@ -53,8 +53,8 @@ class GateSnapshotCollector {
             GatePartRepository gatePartRepository,
             PartRepository partRepository,
             GateCountRepository gateCountRepository,
-            GateMemoryRepository gateMemoryRepository,
-            ReceivingQueries receivingQueries) {
+            GatePartStateRepository gatePartStateRepository,
+            GateLookupQueries gateLookupQueries) {
         this.readModelQueries = readModelQueries;
 
         this.unitLabelRepository = unitLabelRepository;
@@ -64,12 +64,13 @@ class GateSnapshotCollector {
         this.gatePartRepository = gatePartRepository;
         this.partRepository = partRepository;
         this.gateCountRepository = gateCountRepository;
-        this.gateMemoryRepository = gateMemoryRepository;
-        this.receivingQueries = receivingQueries;
+        this.gatePartStateRepository = gatePartStateRepository;
+        this.gateLookupQueries = gateLookupQueries;
     }
 
-    CanonicalJson of(OwnParties self, ReceivingGate gate, GateSnapshotService.Form form, long now, String salt) {
-        receivingQueries.readOnly();
+    CanonicalJson of(
+            OrganisationParties self, ReceivingGate gate, GateSnapshotService.Form form, long now, String salt) {
+        gateLookupQueries.readOnly();
         long height = partFactCollector.height();
         GatePartNumbers expected = gatePartRepository.expectation(gate.id());
         Incoming incoming = incoming(
@@ -79,7 +80,7 @@ class GateSnapshotCollector {
                         ? GateSnapshotService.COMPACT_ARRIVALS_MAX
                         : GateSnapshotService.ARRIVALS_MAX);
         List<GatePartFacts> parts =
-                gateMemoryRepository.complete(partFactCollector.certified(self, incoming.runs()), height);
+                gatePartStateRepository.complete(partFactCollector.certified(self, incoming.runs()), height);
         GateSample sample = new GateSample(partRepository, gateCountRepository, gate);
         List<GateSnapshotEncoder.Arrival> arrivals = new ArrayList<>();
         parts.stream().collect(Collectors.groupingBy(part -> part.item().ref())).forEach((ref, some) -> {
@@ -115,7 +116,7 @@ class GateSnapshotCollector {
 
     /** A device takes a serial that happens to be well-formed for a code. */
     private static String asScanned(String name) {
-        return LabelText.code(name).map(Code::value).orElse(name);
+        return ScannedLabelText.code(name).map(Code::value).orElse(name);
     }
 
     /** The outermost units that have an SSCC. */
@@ -138,10 +139,10 @@ class GateSnapshotCollector {
         return units;
     }
 
-    private record Incoming(Map<String, List<Run>> runs, boolean all) {}
+    private record Incoming(Map<String, List<ItemStateRun>> runs, boolean all) {}
 
     /** What is on its way to the organisation; this gate's part numbers come first. */
-    private Incoming incoming(OwnParties self, GatePartNumbers expected, int partsMax) {
+    private Incoming incoming(OrganisationParties self, GatePartNumbers expected, int partsMax) {
         List<ItemRun> rows = new ArrayList<>(
                 readModelQueries.held(List.of(self.brandParty()), ReadModelQueries.Side.INCOMING, 0, partsMax + 1));
         Set<String> here = rows.stream()
@@ -153,13 +154,14 @@ class GateSnapshotCollector {
                         .isPresent())
                 .collect(Collectors.toSet());
         rows.sort(Comparator.comparing(row -> !here.contains(row.ref())));
-        Map<String, List<Run>> runs = new TreeMap<>();
+        Map<String, List<ItemStateRun>> runs = new TreeMap<>();
         long room = partsMax;
         for (ItemRun row : rows) {
-            Run run = row.run();
+            ItemStateRun run = row.run();
             if (room > 0) {
                 runs.computeIfAbsent(row.ref(), ref -> new ArrayList<>())
-                        .add(new Run(run.first(), (int) Math.min(run.last(), run.first() + room - 1), run.state()));
+                        .add(new ItemStateRun(
+                                run.first(), (int) Math.min(run.last(), run.first() + room - 1), run.state()));
             }
             room -= run.count();
         }

@@ -66,7 +66,7 @@ public class GateSnapshotService {
     /** A snapshot of the present state; empty when the organisation has no such open gate. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
     public Optional<Snapshot> take(String gate, Form form) {
-        OwnParties self = partFactCollector.self(unitOfWork.user().organisation());
+        OrganisationParties self = partFactCollector.self(unitOfWork.user().organisation());
         return unitOfWork.inDatabaseOf(
                 self.organisation(),
                 () -> receivingGateRepository
@@ -80,7 +80,7 @@ public class GateSnapshotService {
     /** The key that signs this organisation's snapshots, 64 hex digits; "" when it is no brand. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
     public String key() {
-        OwnParties self = partFactCollector.self(unitOfWork.user().organisation());
+        OrganisationParties self = partFactCollector.self(unitOfWork.user().organisation());
         return self.brandParty().isEmpty()
                 ? ""
                 : unitOfWork.inDatabaseOf(
@@ -88,11 +88,11 @@ public class GateSnapshotService {
                         () -> HexFormat.of().formatHex(key(self).publicKey()));
     }
 
-    private PartyKey key(OwnParties self) {
+    private PartyKey key(OrganisationParties self) {
         return keyring.partyKey(self.organisation(), self.brandParty(), self.organisation());
     }
 
-    private Snapshot signed(OwnParties self, CanonicalJson json) {
+    private Snapshot signed(OrganisationParties self, CanonicalJson json) {
         PartyKey key = key(self);
 
         byte[] signature =

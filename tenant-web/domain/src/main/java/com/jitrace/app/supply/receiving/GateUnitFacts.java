@@ -1,11 +1,11 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.supply.decision.PartUnit;
-import com.jitrace.app.supply.decision.ScanFacts;
-import com.jitrace.app.supply.decision.UnitDecision;
+import com.jitrace.app.supply.decision.GatePartUnit;
+import com.jitrace.app.supply.decision.GateScanFacts;
+import com.jitrace.app.supply.decision.GateUnitDecision;
 import com.jitrace.app.supply.decision.UnitFacts;
 import com.jitrace.app.supply.gate.GatePartNumbers;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -15,14 +15,15 @@ import java.util.stream.Stream;
  * @param foreign contents that are no parts of this organisation
  */
 record GateUnitFacts(
-        String id, ScanFacts.Whereabouts where, List<GatePartFacts> parts, List<UnitFacts.Stretch> foreign) {
+        String id, GateScanFacts.Whereabouts where, List<GatePartFacts> parts, List<UnitFacts.Stretch> foreign) {
     /** Adds earlier decisions. Parts that have left an arriving unit show that a gate has just taken it in, opened it or sent it back. */
-    GateUnitFacts completed(GateMemoryRepository memory, long height) {
-        List<GatePartFacts> now = memory.complete(parts, height);
-        ScanFacts.Whereabouts moved = now.stream()
+    GateUnitFacts completed(GatePartStateRepository gatePartStateRepository, long height) {
+        List<GatePartFacts> now = gatePartStateRepository.complete(parts, height);
+        GateScanFacts.Whereabouts moved = now.stream()
                 .map(part -> part.facts().where())
-                .filter(one -> where == ScanFacts.Whereabouts.ARRIVING && one != ScanFacts.Whereabouts.ARRIVING_IN_UNIT)
-                .map(one -> one == ScanFacts.Whereabouts.ARRIVING ? ScanFacts.Whereabouts.HERE : one)
+                .filter(one -> where == GateScanFacts.Whereabouts.ARRIVING
+                        && one != GateScanFacts.Whereabouts.ARRIVING_IN_UNIT)
+                .map(one -> one == GateScanFacts.Whereabouts.ARRIVING ? GateScanFacts.Whereabouts.HERE : one)
                 .findFirst()
                 .orElse(where);
         return new GateUnitFacts(id, moved, now, foreign);
@@ -36,7 +37,7 @@ record GateUnitFacts(
                                 parts.stream()
                                         .map(part -> new UnitFacts.Stretch(
                                                 part.item().ref(),
-                                                new Run.Span(
+                                                new ItemStateRun.Span(
                                                         part.item().index(),
                                                         part.item().index()),
                                                 part.allFacts())),
@@ -45,9 +46,10 @@ record GateUnitFacts(
     }
 
     /** The unit for a decision, with the parts that must not come in. */
-    PartUnit arrival(GatePartNumbers expected) {
+    GatePartUnit arrival(GatePartNumbers expected) {
         UnitFacts facts = facts();
-        return new PartUnit(id, facts.count(), UnitDecision.of(facts, expected).troubles());
+        return new GatePartUnit(
+                id, facts.count(), GateUnitDecision.of(facts, expected).troubles());
     }
 
     List<GatePartFacts> good(GatePartNumbers expected) {

@@ -3,17 +3,17 @@ package com.jitrace.app.supply.receiving;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.movement.MovementRules;
 import com.jitrace.app.goods.movement.MovementRuling;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.supply.decision.PartItem;
-import com.jitrace.app.supply.decision.ScanFacts;
-import com.jitrace.app.supply.part.MakerQueries;
+import com.jitrace.app.supply.decision.GatePartItem;
+import com.jitrace.app.supply.decision.GateScanFacts;
+import com.jitrace.app.supply.part.PartMakerQueries;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RightsCache;
-import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -37,9 +37,9 @@ class PartFactCollector {
     private final RightsCache rightsCache;
     private final MovementRules rules;
     private final Clock clock;
-    private final MakerQueries makerQueries;
+    private final PartMakerQueries partMakerQueries;
     private final CertifiedPartReader.Factory certifiedPartsFactory;
-    private final GateMemoryRepository gateMemoryRepository;
+    private final GatePartStateRepository gatePartStateRepository;
 
     @Inject
     PartFactCollector(
@@ -49,23 +49,23 @@ class PartFactCollector {
             MovementRules rules,
             ProductCatalogue productCatalogue,
             Clock clock,
-            MakerQueries makerQueries,
+            PartMakerQueries partMakerQueries,
             CertifiedPartReader.Factory certifiedPartsFactory,
-            GateMemoryRepository gateMemoryRepository) {
+            GatePartStateRepository gatePartStateRepository) {
         this.productCatalogue = productCatalogue;
         this.organisationDirectory = organisationDirectory;
         this.readModelQueries = readModelQueries;
         this.rightsCache = rightsCache;
         this.rules = rules;
         this.clock = clock;
-        this.makerQueries = makerQueries;
+        this.partMakerQueries = partMakerQueries;
         this.certifiedPartsFactory = certifiedPartsFactory;
-        this.gateMemoryRepository = gateMemoryRepository;
+        this.gatePartStateRepository = gatePartStateRepository;
     }
 
     /** The parties of an organisation. It reads the control database, so call it outside other transactions. */
-    OwnParties self(OrganisationId organisation) {
-        return new OwnParties(
+    OrganisationParties self(OrganisationId organisation) {
+        return new OrganisationParties(
                 organisation,
                 organisationDirectory.ownParty(organisation).map(Party::id).orElse(""),
                 Set.copyOf(organisationDirectory.partyIds(organisation)));
@@ -89,29 +89,30 @@ class PartFactCollector {
     }
 
     /** Only their first refusal. */
-    Optional<Refusal> refusal(OrganisationId self, GateMovement movement) {
+    Optional<MovementRefusal> refusal(OrganisationId self, GateMovement movement) {
         return judge(self, movement).refusals().stream().findFirst();
     }
 
     /** One part as it stands now; empty when the chain does not have it. */
-    Optional<GatePartFacts> now(OwnParties self, String ref, int index) {
+    Optional<GatePartFacts> now(OrganisationParties self, String ref, int index) {
         long height = height();
-        return gateMemoryRepository.complete(certified(self, ref, index), height).stream()
+        return gatePartStateRepository.complete(certified(self, ref, index), height).stream()
                 .findFirst();
     }
 
-    /** Height of this transaction's read model. Read it before the facts that {@link GateMemoryRepository#complete} completes. */
+    /** Height of this transaction's read model. Read it before the facts that {@link GatePartStateRepository#complete} completes. */
     long height() {
         return readModelQueries.cursor().height();
     }
 
     /** The certified facts about one part, or none. */
-    List<GatePartFacts> certified(OwnParties self, String ref, int index) {
-        return certified(self, Map.of(ref, List.of(new Run(index, index, readModelQueries.state(ref, index)))));
+    List<GatePartFacts> certified(OrganisationParties self, String ref, int index) {
+        return certified(
+                self, Map.of(ref, List.of(new ItemStateRun(index, index, readModelQueries.state(ref, index)))));
     }
 
     /** The same for ascending runs, by batch. */
-    List<GatePartFacts> certified(OwnParties self, Map<String, List<Run>> runs) {
+    List<GatePartFacts> certified(OrganisationParties self, Map<String, List<ItemStateRun>> runs) {
         CertifiedPartReader parts = certifiedPartsFactory.create(readModelQueries, authority(self), clock.millis());
         return runs.entrySet().stream()
                 .flatMap(batch -> parts.of(batch.getKey(), batch.getValue()).stream())
@@ -119,13 +120,13 @@ class PartFactCollector {
     }
 
     /** Whether an authorised supplier has still to register or ship this part, or to list it again after it was sent back. */
-    boolean lacksRecord(OwnParties self, GatePartFacts part) {
-        if (part.facts().where() != ScanFacts.Whereabouts.ELSEWHERE) {
+    boolean lacksRecord(OrganisationParties self, GatePartFacts part) {
+        if (part.facts().where() != GateScanFacts.Whereabouts.ELSEWHERE) {
             return false;
         }
-        PartItem item = part.item();
+        GatePartItem item = part.item();
         ItemState state = readModelQueries.state(item.ref(), item.index());
-        return makerQueries
+        return partMakerQueries
                 .drawerOf(item.ref())
                 .filter(maker -> authority(self).at(maker, "commission", item.product(), "", clock.millis()))
                 .filter(maker -> state.status().equals(ItemState.ISSUED)
@@ -140,7 +141,7 @@ class PartFactCollector {
                         : state.custodian().equals(maker) && state.addressee().isEmpty());
     }
 
-    private SupplierAuthorisation authority(OwnParties self) {
+    private SupplierAuthorisation authority(OrganisationParties self) {
         return new SupplierAuthorisation(
                 rightsCache
                         .at(self.organisation(), readModelQueries.cursor())
@@ -149,19 +150,19 @@ class PartFactCollector {
                 self);
     }
 
-    static ScanFacts.Whereabouts whereabouts(OwnParties self, ItemState state) {
+    static GateScanFacts.Whereabouts whereabouts(OrganisationParties self, ItemState state) {
         if (ENDED.contains(state.status())) {
-            return ScanFacts.Whereabouts.ENDED;
+            return GateScanFacts.Whereabouts.ENDED;
         }
         if (state.status().equals(ItemState.CONSUMED)) {
-            return ScanFacts.Whereabouts.BUILT_IN;
+            return GateScanFacts.Whereabouts.BUILT_IN;
         }
         if (self.isOwn(state.custodian()) && state.addressee().isEmpty()) {
-            return ScanFacts.Whereabouts.HERE;
+            return GateScanFacts.Whereabouts.HERE;
         }
         if (!state.status().equals(ItemState.RELEASED) || !self.brandParty().equals(state.addressee())) {
-            return ScanFacts.Whereabouts.ELSEWHERE;
+            return GateScanFacts.Whereabouts.ELSEWHERE;
         }
-        return state.unit().isEmpty() ? ScanFacts.Whereabouts.ARRIVING : ScanFacts.Whereabouts.ARRIVING_IN_UNIT;
+        return state.unit().isEmpty() ? GateScanFacts.Whereabouts.ARRIVING : GateScanFacts.Whereabouts.ARRIVING_IN_UNIT;
     }
 }

@@ -1,10 +1,10 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
@@ -12,7 +12,7 @@ import com.jitrace.app.supply.gate.ReceivingGateRepository;
 import com.jitrace.app.supply.hold.HoldChanged;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.hold.PartHoldRepository;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -37,8 +37,8 @@ public class PartHoldService {
     private final EventPublisher eventPublisher;
     private final ReceivingGateRepository receivingGateRepository;
     private final PartHoldRepository partHoldRepository;
-    private final GateMemoryRepository gateMemoryRepository;
-    private final ReceivingQueries receivingQueries;
+    private final GatePartStateRepository gatePartStateRepository;
+    private final GateLookupQueries gateLookupQueries;
 
     @Inject
     PartHoldService(
@@ -49,8 +49,8 @@ public class PartHoldService {
             EventPublisher eventPublisher,
             ReceivingGateRepository receivingGateRepository,
             PartHoldRepository partHoldRepository,
-            GateMemoryRepository gateMemoryRepository,
-            ReceivingQueries receivingQueries) {
+            GatePartStateRepository gatePartStateRepository,
+            GateLookupQueries gateLookupQueries) {
         this.eventPublisher = eventPublisher;
         this.databases = databases;
         this.user = user;
@@ -58,14 +58,14 @@ public class PartHoldService {
         this.idGenerator = idGenerator;
         this.receivingGateRepository = receivingGateRepository;
         this.partHoldRepository = partHoldRepository;
-        this.gateMemoryRepository = gateMemoryRepository;
-        this.receivingQueries = receivingQueries;
+        this.gatePartStateRepository = gatePartStateRepository;
+        this.gateLookupQueries = gateLookupQueries;
     }
 
     /** Holds parts back and returns the hold's id; empty when the target or the reason is invalid. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
     public Optional<String> hold(PartHold.Target target, String reason) {
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         boolean lot = target.scope().equals(PartHold.LOT) && target.target().matches("[0-9a-f]{32}");
         boolean items = target.scope().equals(PartHold.ITEMS)
                 && target.target().matches("[0-9A-Z]{5}")
@@ -79,7 +79,7 @@ public class PartHoldService {
     }
 
     /** The same in the caller's transaction; the caller has checked the target and the reason. */
-    public List<String> hold(SignedIn who, List<PartHold.Target> targets, String reason) {
+    public List<String> hold(SignedInUser who, List<PartHold.Target> targets, String reason) {
         long now = clock.millis();
         List<PartHold> holds = targets.stream()
                 .map(target -> new PartHold(idGenerator.next(), target, reason, who, now))
@@ -90,7 +90,7 @@ public class PartHoldService {
     }
 
     /** Holds items without a person's decision, in the caller's transaction; any administrator can lift them. Returns the holds' ids. */
-    public Set<String> holdFor(String cause, Pieces items, String reason) {
+    public Set<String> holdFor(String cause, ItemSet items, String reason) {
         Map<String, PartHold.Target> byId = items.stretches().stream()
                 .collect(Collectors.toMap(
                         some -> idGenerator.next(),
@@ -101,13 +101,13 @@ public class PartHoldService {
     }
 
     /** Lifts such holds, except for these items. What a person has lifted stays free. */
-    public void narrow(String cause, Pieces kept, String reason) {
+    public void narrow(String cause, ItemSet kept, String reason) {
         receivingGateRepository.lockAll();
-        Pieces held = Pieces.of(partHoldRepository.liftFor(cause, clock.millis()).stream()
-                .map(one -> new Pieces.Stretch(one.target(), new Run.Span(one.first(), one.last())))
+        ItemSet held = ItemSet.of(partHoldRepository.liftFor(cause, clock.millis()).stream()
+                .map(one -> new ItemSet.Stretch(one.target(), new ItemStateRun.Span(one.first(), one.last())))
                 .toList());
         holdFor(cause, held.and(kept), reason);
-        held.refs().forEach(ref -> gateMemoryRepository.lifted(PartHold.Target.ofItems(ref, 0, Integer.MAX_VALUE)));
+        held.refs().forEach(ref -> gatePartStateRepository.lifted(PartHold.Target.ofItems(ref, 0, Integer.MAX_VALUE)));
     }
 
     /** Lifts a hold; false when there is no such hold in force, or when the same user placed it. */
@@ -122,7 +122,7 @@ public class PartHoldService {
         if (words.length() > REASON_CHARACTERS_MAX) {
             return false;
         }
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         return databases.inTransaction(who.organisation(), () -> {
             receivingGateRepository.lockAll();
             PartHold hold = partHoldRepository.lock(id).orElse(null);
@@ -130,8 +130,8 @@ public class PartHoldService {
                 return false;
             }
             hold.lift(who, words, clock.millis());
-            receivingQueries.flush();
-            gateMemoryRepository.lifted(hold.target());
+            gateLookupQueries.flush();
+            gatePartStateRepository.lifted(hold.target());
             eventPublisher.publish(new HoldChanged(hold.id(), true));
             return true;
         });

@@ -2,14 +2,14 @@ package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.decision.GateArrival;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.GateRefusalReason;
+import com.jitrace.app.supply.decision.GateScanFacts;
 import com.jitrace.app.supply.decision.GateVerdictKind;
 import com.jitrace.app.supply.decision.PartState;
-import com.jitrace.app.supply.decision.ScanFacts;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.gate.ReceivingGateRepository;
 import com.jitrace.app.supply.hold.PartHold;
@@ -40,7 +40,7 @@ public class QuarantineService {
     private final PartHoldService partHoldService;
     private final ReceivingGateRepository receivingGateRepository;
     private final OrderBookingRepository orderBookingRepository;
-    private final ReceivingQueries receivingQueries;
+    private final GateLookupQueries gateLookupQueries;
     private final UnitRepository unitRepository;
     private final GateScanRepository gateScanRepository;
 
@@ -53,7 +53,7 @@ public class QuarantineService {
             PartHoldService partHoldService,
             ReceivingGateRepository receivingGateRepository,
             OrderBookingRepository orderBookingRepository,
-            ReceivingQueries receivingQueries,
+            GateLookupQueries gateLookupQueries,
             UnitRepository unitRepository,
             GateScanRepository gateScanRepository) {
         this.unitOfWork = unitOfWork;
@@ -63,7 +63,7 @@ public class QuarantineService {
         this.partHoldService = partHoldService;
         this.receivingGateRepository = receivingGateRepository;
         this.orderBookingRepository = orderBookingRepository;
-        this.receivingQueries = receivingQueries;
+        this.gateLookupQueries = gateLookupQueries;
         this.unitRepository = unitRepository;
         this.gateScanRepository = gateScanRepository;
     }
@@ -75,15 +75,15 @@ public class QuarantineService {
      */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
     public Aside putAside(String scan, String words) {
-        if (words.isBlank() || words.length() > DecisionRecord.WORDS_CHARACTERS_MAX) {
+        if (words.isBlank() || words.length() > GateDecisionRecord.WORDS_CHARACTERS_MAX) {
             return new NotDone("receiving.words");
         }
-        SignedIn who = unitOfWork.user();
-        OwnParties self = partFactCollector.self(who.organisation());
+        SignedInUser who = unitOfWork.user();
+        OrganisationParties self = partFactCollector.self(who.organisation());
         return unitOfWork.inDatabaseOf(who.organisation(), () -> {
             receivingGateRepository.lockAll();
             Optional<GateScan> found = gateScanRepository.find(scan);
-            Optional<ReceivingGate> gate = found.flatMap(one -> receivingQueries.lockGate(one.gateId()));
+            Optional<ReceivingGate> gate = found.flatMap(one -> gateLookupQueries.lockGate(one.gateId()));
             if (found.isEmpty() || gate.isEmpty()) {
                 return new NotDone("receiving.no-scan");
             }
@@ -93,8 +93,8 @@ public class QuarantineService {
         });
     }
 
-    private Aside putAside(OwnParties self, ReceivingGate gate, GateScan scan, String words) {
-        SignedIn who = unitOfWork.user();
+    private Aside putAside(OrganisationParties self, ReceivingGate gate, GateScan scan, String words) {
+        SignedInUser who = unitOfWork.user();
         List<PartHold.Target> targets = targets(scan);
         if (targets.isEmpty()) {
             return new NotDone("receiving.unpacked");
@@ -109,7 +109,7 @@ public class QuarantineService {
                         .map(GateUnitFacts::parts))
                 .orElse(List.of())
                 .stream()
-                .filter(part -> part.facts().where() == ScanFacts.Whereabouts.HERE)
+                .filter(part -> part.facts().where() == GateScanFacts.Whereabouts.HERE)
                 .map(part -> part.becomes(PartState.ASIDE, List.of(GateRefusalReason.PUT_ASIDE)))
                 .toList();
         orderBookingRepository.reopen(parts);

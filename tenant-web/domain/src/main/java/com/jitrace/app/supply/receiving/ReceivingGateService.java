@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.gate.GatePart;
 import com.jitrace.app.supply.gate.GatePartRepository;
@@ -46,7 +46,7 @@ public class ReceivingGateService {
     private final ReadModelQueries readModelQueries;
     private final GatePartRepository gatePartRepository;
     private final ReceivingGateRepository receivingGateRepository;
-    private final ReceivingQueries receivingQueries;
+    private final GateLookupQueries gateLookupQueries;
 
     @Inject
     ReceivingGateService(
@@ -55,18 +55,18 @@ public class ReceivingGateService {
             ReadModelQueries readModelQueries,
             GatePartRepository gatePartRepository,
             ReceivingGateRepository receivingGateRepository,
-            ReceivingQueries receivingQueries) {
+            GateLookupQueries gateLookupQueries) {
         this.unitOfWork = unitOfWork;
         this.log = log;
         this.readModelQueries = readModelQueries;
         this.gatePartRepository = gatePartRepository;
         this.receivingGateRepository = receivingGateRepository;
-        this.receivingQueries = receivingQueries;
+        this.gateLookupQueries = gateLookupQueries;
     }
 
     @Allowed(Role.BRAND_ADMIN)
     public Opening open(GateRequest wish) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         if (wish.name().isEmpty()
                 || wish.name().length() > GateRequest.TEXT_CHARACTERS_MAX
                 || wish.site().length() > GateRequest.TEXT_CHARACTERS_MAX) {
@@ -85,14 +85,14 @@ public class ReceivingGateService {
         return opening;
     }
 
-    private Opening open(SignedIn who, GateRequest wish) {
+    private Opening open(SignedInUser who, GateRequest wish) {
         if (wish.products().stream()
                 .anyMatch(product -> readModelQueries.product(product).isEmpty())) {
             return new NotOpened("receiving.gate-part-unknown");
         }
         ReceivingGate gate = new ReceivingGate(unitOfWork.newId(), wish, who.accountId(), unitOfWork.now());
         receivingGateRepository.insert(gate);
-        receivingQueries.flush();
+        gateLookupQueries.flush();
         wish.products().forEach(product -> gatePartRepository.insert(new GatePart(gate.id(), product)));
         return new Opened(gate.id());
     }
@@ -100,10 +100,10 @@ public class ReceivingGateService {
     /** Closes a gate. Its part numbers can then be received without a gate, unless another gate expects them. */
     @Allowed(Role.BRAND_ADMIN)
     public boolean close(String gate) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         Optional<String> closed = unitOfWork.inDatabaseOf(
                 who.organisation(),
-                () -> receivingQueries.lockGate(gate).map(found -> {
+                () -> gateLookupQueries.lockGate(gate).map(found -> {
                     found.close(unitOfWork.now());
                     return found.name();
                 }));

@@ -1,14 +1,14 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.event.EventPublisher;
+import com.jitrace.app.supply.decision.GatePartItem;
 import com.jitrace.app.supply.decision.GateRefusalReason;
-import com.jitrace.app.supply.decision.PartItem;
-import com.jitrace.app.supply.decision.ScanFacts;
+import com.jitrace.app.supply.decision.GateScanFacts;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.hold.HoldChanged;
 import com.jitrace.app.supply.hold.PartHoldRepository;
-import com.jitrace.app.supply.hold.StandardWords;
+import com.jitrace.app.supply.hold.StandardHoldReasons;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -43,16 +43,16 @@ class RepeatedCodeHandler {
         if (!scan.reasons().contains(GateRefusalReason.ALREADY_RECEIVED)) {
             return;
         }
-        PartItem item = part.item();
+        GatePartItem item = part.item();
         List<GateScan> earlier = gateScanRepository.otherScansOf(item.ref(), item.index(), scan.id());
-        if (part.facts().where() == ScanFacts.Whereabouts.HERE && isSamePart(scan, part, earlier)) {
+        if (part.facts().where() == GateScanFacts.Whereabouts.HERE && isSamePart(scan, part, earlier)) {
             return;
         }
-        String reason = StandardWords.CAME_TWICE.stored();
+        String reason = StandardHoldReasons.CAME_TWICE.stored();
         if (partHoldRepository.on("", item.ref(), item.index(), item.index()).stream()
                 .noneMatch(hold -> hold.reason().equals(reason))) {
             partHoldService
-                    .holdFor(scan.id(), Pieces.of(item.ref(), item.index(), item.index()), reason)
+                    .holdFor(scan.id(), ItemSet.of(item.ref(), item.index(), item.index()), reason)
                     .forEach(hold -> eventPublisher.publish(new HoldChanged(hold, false)));
         }
         int repeats = (int) earlier.stream()

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import java.util.Optional;
 
 /** Reads a scanned text: a link, a GS1 element string in the form of scanners or of printed labels, or the code itself. */
@@ -16,14 +16,14 @@ sealed interface ScannedText {
 
     /** The SSCC in the scanned text, or the text itself. */
     static String label(String seen) {
-        String sscc = LabelText.of(seen).sscc();
+        String sscc = ScannedLabelText.of(seen).sscc();
         return sscc.isEmpty() ? seen.strip() : sscc;
     }
 
     /** Whether a text that is no code could be a supplier's mark. One with the length of a code is more likely mistyped. */
     static boolean mayBeMark(String seen) {
-        return !LabelText.of(seen).serial().matches("[0-9A-Za-z]{" + Code.LENGTH + "}")
-                && LabelText.printed(seen)
+        return !ScannedLabelText.of(seen).serial().matches("[0-9A-Za-z]{" + Code.LENGTH + "}")
+                && ScannedLabelText.printed(seen)
                         .filter(mark -> !mark.hasGtin() && mark.number().isPresent())
                         .isPresent();
     }
@@ -33,7 +33,7 @@ sealed interface ScannedText {
         if (text.isEmpty()) {
             return new Nothing();
         }
-        return LabelText.code(text).<ScannedText>map(Read::new).orElseGet(Mistyped::new);
+        return ScannedLabelText.code(text).<ScannedText>map(Read::new).orElseGet(Mistyped::new);
     }
 
     /** The code, if one was read. */

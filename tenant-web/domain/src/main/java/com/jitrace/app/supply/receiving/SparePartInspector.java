@@ -1,11 +1,11 @@
 package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.GateScanFacts;
 import com.jitrace.app.supply.decision.PartState;
-import com.jitrace.app.supply.decision.ScanFacts;
 import com.jitrace.app.supply.gate.GatePartNumbers;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -37,9 +37,9 @@ public class SparePartInspector {
     }
 
     /** Empty for a part that may be built in, and for one that the brand has let in before. Call it outside transactions. */
-    public Optional<Refusal> refusal(IssuedItem spare) {
+    public Optional<MovementRefusal> refusal(IssuedItem spare) {
         projector.follow(spare.brand());
-        OwnParties brand = partFactCollector.self(spare.brand());
+        OrganisationParties brand = partFactCollector.self(spare.brand());
         return databases
                 .inTransaction(
                         spare.brand(),
@@ -53,7 +53,7 @@ public class SparePartInspector {
     }
 
     /** A gate also receives what it sends back, so a receipt counts only for a part that no gate has seen. */
-    private boolean wasLetIn(OwnParties brand, GatePartFacts part) {
+    private boolean wasLetIn(OrganisationParties brand, GatePartFacts part) {
         if (part.standing().state() != PartState.UNSEEN) {
             return part.standing().state() == PartState.IN;
         }
@@ -64,10 +64,10 @@ public class SparePartInspector {
                                         && Set.of("commission", "release").contains(step.act()))));
     }
 
-    private static Optional<Refusal> ofGate(GatePartFacts part) {
+    private static Optional<MovementRefusal> ofGate(GatePartFacts part) {
         GatePartNumbers expected = new GatePartNumbers(Set.of(part.item().product()), Set.of());
-        return GateDecision.of(part.allFacts().at(ScanFacts.Whereabouts.ARRIVING), expected).reasons().stream()
+        return GateDecision.of(part.allFacts().at(GateScanFacts.Whereabouts.ARRIVING), expected).reasons().stream()
                 .findFirst()
-                .map(reason -> new Refusal("", "receiving.reason." + reason));
+                .map(reason -> new MovementRefusal("", "receiving.reason." + reason));
     }
 }

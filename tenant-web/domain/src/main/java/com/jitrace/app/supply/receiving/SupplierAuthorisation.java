@@ -7,7 +7,7 @@ import java.util.List;
  * Checks whether a party may make or ship parts for this organisation: it is one of the organisation's own parties, or has an authorisation that
  * leads to one in at most three steps. The validators check authorisations as of each entry's block; this check is also made for the present time.
  */
-record SupplierAuthorisation(List<CertifiedAuthorisation> authorisations, OwnParties self) {
+record SupplierAuthorisation(List<CertifiedAuthorisation> authorisations, OrganisationParties self) {
     private static final int DEPTH_MAX = 3;
 
     SupplierAuthorisation {

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
-import com.jitrace.app.supply.decision.ScanFacts;
+import com.jitrace.app.supply.decision.GateScanFacts;
 import com.jitrace.app.supply.decision.UnitFacts;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -21,23 +21,23 @@ import java.util.stream.Collectors;
 class UnitFactCollector {
     private final UnitLabelRepository unitLabelRepository;
     private final PartFactCollector partFactCollector;
-    private final GateMemoryRepository gateMemoryRepository;
+    private final GatePartStateRepository gatePartStateRepository;
     private final UnitRepository unitRepository;
 
     @Inject
     UnitFactCollector(
             UnitLabelRepository unitLabelRepository,
             PartFactCollector partFactCollector,
-            GateMemoryRepository gateMemoryRepository,
+            GatePartStateRepository gatePartStateRepository,
             UnitRepository unitRepository) {
         this.unitLabelRepository = unitLabelRepository;
         this.partFactCollector = partFactCollector;
-        this.gateMemoryRepository = gateMemoryRepository;
+        this.gatePartStateRepository = gatePartStateRepository;
         this.unitRepository = unitRepository;
     }
 
     /** The unit with this label or id. Units outside this organisation's view give the same empty answer as units that do not exist. */
-    Optional<GateUnitFacts> find(OwnParties self, String seen) {
+    Optional<GateUnitFacts> find(OrganisationParties self, String seen) {
         return unitLabelRepository
                 .unit(ScannedText.label(seen))
                 .flatMap(id -> unitRepository.find(id))
@@ -56,12 +56,12 @@ class UnitFactCollector {
     }
 
     /** The unit with this id as it stands now. */
-    Optional<GateUnitFacts> now(OwnParties self, String id) {
+    Optional<GateUnitFacts> now(OrganisationParties self, String id) {
         long height = partFactCollector.height();
-        return find(self, id).map(unit -> unit.completed(gateMemoryRepository, height));
+        return find(self, id).map(unit -> unit.completed(gatePartStateRepository, height));
     }
 
-    private GateUnitFacts facts(OwnParties self, PackedUnit unit) {
+    private GateUnitFacts facts(OrganisationParties self, PackedUnit unit) {
 
         List<PackedUnit> around = unitRepository.around(unit.id());
         PackedUnit top = around.get(around.size() - 1);
@@ -79,17 +79,20 @@ class UnitFactCollector {
                 rows.stream()
                         .filter(row -> !own.contains(row.ref())
                                 || row.run().state().status().isEmpty())
-                        .map(row -> new UnitFacts.Stretch(row.ref(), row.run().span(), new ScanFacts.Unknown()))
+                        .map(row -> new UnitFacts.Stretch(row.ref(), row.run().span(), new GateScanFacts.Unknown()))
                         .toList());
     }
 
-    private static ScanFacts.Whereabouts whereabouts(OwnParties self, PackedUnit unit, ItemState.Custody custody) {
+    private static GateScanFacts.Whereabouts whereabouts(
+            OrganisationParties self, PackedUnit unit, ItemState.Custody custody) {
         if (self.isOwn(custody.custodian()) && custody.addressee().isEmpty()) {
-            return ScanFacts.Whereabouts.HERE;
+            return GateScanFacts.Whereabouts.HERE;
         }
         if (!self.brandParty().equals(custody.addressee())) {
-            return ScanFacts.Whereabouts.ELSEWHERE;
+            return GateScanFacts.Whereabouts.ELSEWHERE;
         }
-        return unit.inside().isEmpty() ? ScanFacts.Whereabouts.ARRIVING : ScanFacts.Whereabouts.ARRIVING_IN_UNIT;
+        return unit.inside().isEmpty()
+                ? GateScanFacts.Whereabouts.ARRIVING
+                : GateScanFacts.Whereabouts.ARRIVING_IN_UNIT;
     }
 }

@@ -135,7 +135,7 @@ public class WaitingPartQueries {
 
     /** The number of parts and units that lie at any gate. */
     public long count() {
-        OwnParties self = partFactCollector.self(user.required().organisation());
+        OrganisationParties self = partFactCollector.self(user.required().organisation());
         return databases.inTransaction(
                 self.organisation(),
                 () -> Sql.of("SELECT COUNT(DISTINCT ?) FROM ?", GOODS, lying(self.brandParty()))
@@ -148,7 +148,7 @@ public class WaitingPartQueries {
     }
 
     public ListRows<WaitingPart> page(ListQuery query) {
-        OwnParties self = partFactCollector.self(user.required().organisation());
+        OrganisationParties self = partFactCollector.self(user.required().organisation());
         SqlList list = new SqlList(
                         "goods",
                         Sql.of(
@@ -180,7 +180,7 @@ public class WaitingPartQueries {
     }
 
     private List<WaitingPart> list(Sql wanted, Sql order) {
-        OwnParties self = partFactCollector.self(user.required().organisation());
+        OrganisationParties self = partFactCollector.self(user.required().organisation());
         return databases.inTransaction(self.organisation(), () -> {
             List<String> asked = Sql.of(
                             "SELECT subject FROM approval_request WHERE kind = ? AND state = 'WAITING'",

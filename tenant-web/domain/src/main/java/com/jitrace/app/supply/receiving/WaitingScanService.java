@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -36,9 +36,9 @@ public class WaitingScanService {
     }
 
     private static String label(String seen) {
-        return LabelText.code(seen)
+        return ScannedLabelText.code(seen)
                 .map(Code::value)
-                .or(() -> LabelText.printed(seen).map(PrintedSerial::legible))
+                .or(() -> ScannedLabelText.printed(seen).map(PrintedSerial::legible))
                 .orElse(seen);
     }
 

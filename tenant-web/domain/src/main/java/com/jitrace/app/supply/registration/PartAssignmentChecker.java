@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.registration;
 
-import com.jitrace.app.goods.adoption.AdoptionQueries;
+import com.jitrace.app.goods.adoption.AdoptedBatchQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -27,7 +27,7 @@ class PartAssignmentChecker {
     private final OrganisationDirectory organisationDirectory;
 
     private final SupplierAuthorisationChecker supplierAuthorisationChecker;
-    private final AdoptionQueries adoptionQueries;
+    private final AdoptedBatchQueries adoptedBatchQueries;
     private final PartAllotmentRepository partAllotmentRepository;
     private final PartDrawRepository partDrawRepository;
     private final PartRepository partRepository;
@@ -37,7 +37,7 @@ class PartAssignmentChecker {
             Databases databases,
             OrganisationDirectory organisationDirectory,
             SupplierAuthorisationChecker supplierAuthorisationChecker,
-            AdoptionQueries adoptionQueries,
+            AdoptedBatchQueries adoptedBatchQueries,
             PartAllotmentRepository partAllotmentRepository,
             PartDrawRepository partDrawRepository,
             PartRepository partRepository) {
@@ -45,7 +45,7 @@ class PartAssignmentChecker {
         this.organisationDirectory = organisationDirectory;
 
         this.supplierAuthorisationChecker = supplierAuthorisationChecker;
-        this.adoptionQueries = adoptionQueries;
+        this.adoptedBatchQueries = adoptedBatchQueries;
         this.partAllotmentRepository = partAllotmentRepository;
         this.partDrawRepository = partDrawRepository;
         this.partRepository = partRepository;
@@ -82,7 +82,7 @@ class PartAssignmentChecker {
                         own,
                         number.get(),
                         newest,
-                        Stream.concat(drawn.stream(), adoptionQueries.batchesFor(party.id(), product).stream())
+                        Stream.concat(drawn.stream(), adoptedBatchQueries.batchesFor(party.id(), product).stream())
                                 .collect(Collectors.toSet())));
     }
 }

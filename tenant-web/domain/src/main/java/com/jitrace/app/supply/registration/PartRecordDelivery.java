@@ -39,7 +39,7 @@ public class PartRecordDelivery implements PreSubmitDelivery {
     private final OrganisationDirectory organisationDirectory;
     private final MediaFileCopier mediaFileCopier;
     private final PartRepository partRepository;
-    private final RegistrationQueries registrationQueries;
+    private final PartRecordCopyQueries partRecordCopyQueries;
     private final OutboxRepository outboxRepository;
     private final UnitRepository unitRepository;
 
@@ -49,14 +49,14 @@ public class PartRecordDelivery implements PreSubmitDelivery {
             OrganisationDirectory organisationDirectory,
             MediaFileCopier mediaFileCopier,
             PartRepository partRepository,
-            RegistrationQueries registrationQueries,
+            PartRecordCopyQueries partRecordCopyQueries,
             OutboxRepository outboxRepository,
             UnitRepository unitRepository) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.mediaFileCopier = mediaFileCopier;
         this.partRepository = partRepository;
-        this.registrationQueries = registrationQueries;
+        this.partRecordCopyQueries = partRecordCopyQueries;
         this.outboxRepository = outboxRepository;
         this.unitRepository = unitRepository;
     }
@@ -83,7 +83,7 @@ public class PartRecordDelivery implements PreSubmitDelivery {
         List<String> commitments = databases.inTransaction(
                 from,
                 () -> spans.stream()
-                        .flatMap(span -> registrationQueries.commitments(span).stream())
+                        .flatMap(span -> partRecordCopyQueries.commitments(span).stream())
                         .distinct()
                         .toList());
         List<OrganisationId> others = organisationDirectory.partyById(ship.to()).map(Party::organisation).stream()
@@ -92,19 +92,19 @@ public class PartRecordDelivery implements PreSubmitDelivery {
         IntStream.iterate(0, at -> at < commitments.size(), at -> at + RECORDS_MAX)
                 .forEach(at -> {
                     List<String> some = commitments.subList(at, Math.min(commitments.size(), at + RECORDS_MAX));
-                    List<RegistrationQueries.Copy> copies =
-                            databases.inTransaction(from, () -> registrationQueries.copies(some));
+                    List<PartRecordCopyQueries.Copy> copies =
+                            databases.inTransaction(from, () -> partRecordCopyQueries.copies(some));
                     if (!tenant.equals(from)) {
                         // the files first, so that a visible record always has its certificate
                         certificates(copies).forEach(hash -> share(from, tenant, hash));
-                        databases.inTransaction(tenant, () -> registrationQueries.keep(copies, true));
+                        databases.inTransaction(tenant, () -> partRecordCopyQueries.keep(copies, true));
                     }
                     others.forEach(
-                            other -> databases.inTransaction(other, () -> registrationQueries.keep(copies, false)));
+                            other -> databases.inTransaction(other, () -> partRecordCopyQueries.keep(copies, false)));
                 });
     }
 
-    private static Set<String> certificates(List<RegistrationQueries.Copy> copies) {
+    private static Set<String> certificates(List<PartRecordCopyQueries.Copy> copies) {
         return copies.stream()
                 .map(copy -> copy.record().content().optionalText("certificate").orElse(""))
                 .filter(hash -> !hash.isEmpty())

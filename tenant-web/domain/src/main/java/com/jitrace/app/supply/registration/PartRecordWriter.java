@@ -4,9 +4,9 @@ import com.jitrace.app.goods.code.QuotaReservation;
 import com.jitrace.app.goods.media.MediaFileFinder;
 import com.jitrace.app.goods.recording.PartCommissioner;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.supply.part.EnteredBy;
-import com.jitrace.app.supply.part.MakerQueries;
+import com.jitrace.app.supply.part.PartMakerQueries;
 import com.jitrace.app.supply.part.PartRecord;
 import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.supply.part.PartRepository;
@@ -44,9 +44,9 @@ class PartRecordWriter {
     private final Clock clock;
     private final RandomGenerator random;
     private final MediaFileFinder mediaFileFinder;
-    private final MakerQueries makerQueries;
+    private final PartMakerQueries partMakerQueries;
     private final PartRepository partRepository;
-    private final RegistrationQueries registrationQueries;
+    private final PartRecordCopyQueries partRecordCopyQueries;
 
     @Inject
     PartRecordWriter(
@@ -55,17 +55,17 @@ class PartRecordWriter {
             Clock clock,
             RandomGenerator random,
             MediaFileFinder mediaFileFinder,
-            MakerQueries makerQueries,
+            PartMakerQueries partMakerQueries,
             PartRepository partRepository,
-            RegistrationQueries registrationQueries) {
+            PartRecordCopyQueries partRecordCopyQueries) {
         this.partCommissioner = partCommissioner;
         this.reserving = reserving;
         this.clock = clock;
         this.random = random;
         this.mediaFileFinder = mediaFileFinder;
-        this.makerQueries = makerQueries;
+        this.partMakerQueries = partMakerQueries;
         this.partRepository = partRepository;
-        this.registrationQueries = registrationQueries;
+        this.partRecordCopyQueries = partRecordCopyQueries;
     }
 
     /** Keeps other transactions of this organisation from writing records until this one ends; it must be the transaction's first read. */
@@ -87,19 +87,19 @@ class PartRecordWriter {
                     .mapToInt(PartRecord::last)
                     .max()
                     .orElseThrow();
-            known.addAll(registrationQueries.registered(new Span(ref, first, last)));
+            known.addAll(partRecordCopyQueries.registered(new Span(ref, first, last)));
         });
         return known;
     }
 
     /** Writes records of items that have none, at most {@link PartCommissioner#ENTRIES_MAX}; empty when the author never had an authorisation. */
     Optional<Written> write(
-            SignedIn who, PartAssignment assignment, List<PartRecord> records, Optional<PlaceInput> where) {
+            SignedInUser who, PartAssignment assignment, List<PartRecord> records, Optional<PlaceInput> where) {
         Specification demanded = assignment.specification().specification();
         Map<String, Optional<String>> drawers = new HashMap<>();
         List<Draft> drafts = records.stream()
                 .map(one -> drawers.computeIfAbsent(
-                                one.ref(), ref -> assignment.own() ? makerQueries.drawerOf(ref) : Optional.empty())
+                                one.ref(), ref -> assignment.own() ? partMakerQueries.drawerOf(ref) : Optional.empty())
                         .map(supplier -> entered(one, demanded, supplier, EnteredBy.CUSTOMER))
                         .orElseGet(() -> new Draft(
                                 one,

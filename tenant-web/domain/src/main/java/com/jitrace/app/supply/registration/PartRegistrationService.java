@@ -2,14 +2,14 @@ package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.outcome.UncoveredRegion;
+import com.jitrace.app.goods.outcome.UnauthorisedRegion;
 import com.jitrace.app.goods.recording.PartCommissioner;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.supply.part.PartRecord;
@@ -63,7 +63,7 @@ public class PartRegistrationService {
     private final PartAssignmentChecker partAssignmentChecker;
     private final PartRecordWriter partRecordWriter;
     private final CurrentUser user;
-    private final RegistrationQueries registrationQueries;
+    private final PartRecordCopyQueries partRecordCopyQueries;
 
     @Inject
     PartRegistrationService(
@@ -72,13 +72,13 @@ public class PartRegistrationService {
             PartAssignmentChecker partAssignmentChecker,
             PartRecordWriter partRecordWriter,
             CurrentUser user,
-            RegistrationQueries registrationQueries) {
+            PartRecordCopyQueries partRecordCopyQueries) {
         this.databases = databases;
         this.partCommissioner = partCommissioner;
         this.partAssignmentChecker = partAssignmentChecker;
         this.partRecordWriter = partRecordWriter;
         this.user = user;
-        this.registrationQueries = registrationQueries;
+        this.partRecordCopyQueries = partRecordCopyQueries;
     }
 
     /**
@@ -87,11 +87,11 @@ public class PartRegistrationService {
      * @param withDeviations whether to record it although it deviates from the specification
      */
     public Outcome register(Made made, Optional<PlaceInput> where, boolean withDeviations) {
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         Optional<Code> code = Optional.ofNullable(
                 partCommissioner.read(who.organisation(), List.of(made.code())).get(made.code()));
         if (code.isEmpty()) {
-            return refused(made.code(), RecordProblem.CODE_MISTYPED);
+            return refused(made.code(), PartRecordProblem.CODE_MISTYPED);
         }
         IssuedItem item =
                 partCommissioner.locate(who.organisation(), List.of(code.get())).get(code.get());
@@ -101,38 +101,38 @@ public class PartRegistrationService {
                         .find(who.organisation(), item.brand(), item.productId())
                         .filter(found -> found.mayUse(item.ref()));
         if (item == null || assignment.isEmpty()) {
-            return refused(code.get().value(), RecordProblem.CODE_UNKNOWN);
+            return refused(code.get().value(), PartRecordProblem.CODE_UNKNOWN);
         }
         int most = assignment.get().number().tracing() == TracingMode.LOT ? item.batchCount() - item.index() : 1;
         if (made.pieces() < 1 || made.pieces() > most) {
-            return refused(String.valueOf(made.pieces()), RecordProblem.CELLS);
+            return refused(String.valueOf(made.pieces()), PartRecordProblem.CELLS);
         }
         String subject =
                 item.ref() + "/" + item.index() + (made.pieces() == 1 ? "" : "-" + (item.index() + made.pieces() - 1));
-        RecordCheck.Result result = new RecordCheck(assignment.get(), 0)
+        PartRecordCheck.Result result = new PartRecordCheck(assignment.get(), 0)
                 .check(subject, typed(made), made.lot().strip());
         boolean refuse = result.faults().stream()
-                .anyMatch(fault -> !RecordProblem.of(fault).isDeviation() || !withDeviations);
+                .anyMatch(fault -> !PartRecordProblem.of(fault).isDeviation() || !withDeviations);
         return refuse ? new NotRegistered(result.faults()) : write(who, assignment.get(), result, where);
     }
 
     private Outcome write(
-            SignedIn who, PartAssignment assignment, RecordCheck.Result result, Optional<PlaceInput> where) {
+            SignedInUser who, PartAssignment assignment, PartRecordCheck.Result result, Optional<PlaceInput> where) {
         PartRecord record = result.record().orElseThrow();
         return databases.inTransaction(who.organisation(), () -> {
             partRecordWriter.alone();
             if (!partRecordWriter.registered(List.of(record)).isEmpty()) {
-                return refused(record.subject(), RecordProblem.REGISTERED_ALREADY);
+                return refused(record.subject(), PartRecordProblem.REGISTERED_ALREADY);
             }
-            Optional<UncoveredRegion> uncovered = partCommissioner.uncovered(assignment.role(), where);
+            Optional<UnauthorisedRegion> uncovered = partCommissioner.uncovered(assignment.role(), where);
             if (uncovered.isPresent()) {
-                return new NotRegistered(List.of(RecordProblem.REGION.fault(
+                return new NotRegistered(List.of(PartRecordProblem.REGION.fault(
                         0, "", uncovered.get().region(), uncovered.get().allowedCodes())));
             }
             Optional<PartRecordWriter.Written> written =
                     partRecordWriter.write(who, assignment, List.of(record), where);
             return written.isEmpty()
-                    ? refused(record.subject(), RecordProblem.CODE_UNKNOWN)
+                    ? refused(record.subject(), PartRecordProblem.CODE_UNKNOWN)
                     : new Registered(
                             written.get().row(),
                             record.subject(),
@@ -141,23 +141,24 @@ public class PartRegistrationService {
         });
     }
 
-    private static RecordCheck.Typed typed(Made made) {
-        Map<String, RecordCheck.Cell> cells = new LinkedHashMap<>();
+    private static PartRecordCheck.Typed typed(Made made) {
+        Map<String, PartRecordCheck.Cell> cells = new LinkedHashMap<>();
         made.measured()
                 .values()
-                .forEach((name, value) -> cells.put(name, new RecordCheck.Cell(value.text(), value.unit())));
-        return new RecordCheck.Typed(made.serial().strip(), made.certificate().strip(), cells);
+                .forEach((name, value) -> cells.put(name, new PartRecordCheck.Cell(value.text(), value.unit())));
+        return new PartRecordCheck.Typed(
+                made.serial().strip(), made.certificate().strip(), cells);
     }
 
-    private static NotRegistered refused(String value, RecordProblem kind) {
+    private static NotRegistered refused(String value, PartRecordProblem kind) {
         return new NotRegistered(List.of(kind.fault(0, "", value, "")));
     }
 
     /** The index of the first of these parts of which this organisation has no record. */
-    public OptionalInt firstUnregistered(Selection.Range parts) {
+    public OptionalInt firstUnregistered(GoodsSelection.Range parts) {
         List<PartRecordWriter.Span> known = databases.inTransaction(
                 user.required().organisation(),
-                () -> registrationQueries.registered(
+                () -> partRecordCopyQueries.registered(
                         new PartRecordWriter.Span(AsciiColumn.searchValue(parts.ref()), parts.first(), parts.last())));
         BitSet registered = new BitSet();
         known.forEach(span -> registered.set(span.first(), span.last() + 1));

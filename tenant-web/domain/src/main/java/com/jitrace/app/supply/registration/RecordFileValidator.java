@@ -2,7 +2,7 @@ package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.media.FileArchive;
+import com.jitrace.app.goods.media.UploadedZip;
 import com.jitrace.app.supply.part.PartRecord;
 import com.jitrace.app.table.DecimalMark;
 import com.jitrace.app.table.FieldFault;
@@ -23,11 +23,11 @@ final class RecordFileValidator {
 
     record Result(List<Good> good, List<FieldFault> faults) {}
 
-    private final RecordFile file;
+    private final PartRecordFile file;
     private final Optional<PartAssignment> assignment;
     private final Map<Code, IssuedItem> located;
     private final Map<String, Code> codes;
-    private final FileArchive archive;
+    private final UploadedZip archive;
     private final String columns;
     private final DecimalMark decimalMark;
     private final Map<String, Integer> firstRow = new HashMap<>();
@@ -35,11 +35,11 @@ final class RecordFileValidator {
     private final List<FieldFault> faults = new ArrayList<>();
 
     RecordFileValidator(
-            RecordFile file,
+            PartRecordFile file,
             Optional<PartAssignment> assignment,
             Map<String, Code> codes,
             Map<Code, IssuedItem> located,
-            FileArchive archive) {
+            UploadedZip archive) {
         this.archive = archive;
         this.codes = codes;
         this.file = file;
@@ -58,34 +58,34 @@ final class RecordFileValidator {
 
     private void row(int number, List<String> row) {
         if (!file.isWhole(row)) {
-            fault(number, "", String.join(",", row), RecordProblem.CELLS, columns);
+            fault(number, "", String.join(",", row), PartRecordProblem.CELLS, columns);
             return;
         }
         Optional<IssuedItem> item = item(number, file.code(row));
         if (item.isEmpty() || assignment.isEmpty()) {
             return;
         } else if (item.get().gtin().isContradictedBy(file.gtin(row))) {
-            fault(number, "gtin", file.gtin(row), RecordProblem.OTHER_PART, "");
+            fault(number, "gtin", file.gtin(row), PartRecordProblem.OTHER_PART, "");
             return;
         }
-        RecordCheck.Typed typed = file.typed(row);
+        PartRecordCheck.Typed typed = file.typed(row);
         if (archive.wasSent() && !typed.certificate().isEmpty()) {
             switch (archive.find(typed.certificate())) {
-                case FileArchive.Found found ->
-                    typed = new RecordCheck.Typed(typed.serial(), found.hash(), typed.values());
-                case FileArchive.Missing missing -> {
+                case UploadedZip.Found found ->
+                    typed = new PartRecordCheck.Typed(typed.serial(), found.hash(), typed.values());
+                case UploadedZip.Missing missing -> {
                     faults.add(new FieldFault(
                             number,
                             "certificate",
                             missing.why(),
-                            RecordProblem.CERTIFICATE_FORM.name(),
+                            PartRecordProblem.CERTIFICATE_FORM.name(),
                             typed.certificate(),
                             ""));
                     return;
                 }
             }
         }
-        RecordCheck.Result result = new RecordCheck(
+        PartRecordCheck.Result result = new PartRecordCheck(
                         assignment.get().specification().specification(),
                         assignment.get().product(),
                         number,
@@ -100,28 +100,28 @@ final class RecordFileValidator {
     private Optional<IssuedItem> item(int number, String typed) {
         Optional<Code> code = Optional.ofNullable(codes.get(typed));
         if (code.isEmpty()) {
-            RecordProblem kind = typed.isEmpty() ? RecordProblem.CODE_MISSING : RecordProblem.CODE_MISTYPED;
+            PartRecordProblem kind = typed.isEmpty() ? PartRecordProblem.CODE_MISSING : PartRecordProblem.CODE_MISTYPED;
             return fault(number, "code", typed, kind, "");
         }
         Integer earlier = firstRow.putIfAbsent(code.get().value(), number);
         if (earlier != null) {
-            return fault(number, "code", typed, RecordProblem.CODE_TWICE, String.valueOf(earlier));
+            return fault(number, "code", typed, PartRecordProblem.CODE_TWICE, String.valueOf(earlier));
         }
         IssuedItem item = located.get(code.get());
         if (item == null || assignment.isEmpty()) {
-            return fault(number, "code", typed, RecordProblem.CODE_UNKNOWN, "");
+            return fault(number, "code", typed, PartRecordProblem.CODE_UNKNOWN, "");
         }
         boolean samePart = item.brand().equals(assignment.get().manufacturer())
                 && item.productId().equals(assignment.get().product());
         if (!samePart) {
-            return fault(number, "code", typed, RecordProblem.OTHER_PART, "");
+            return fault(number, "code", typed, PartRecordProblem.OTHER_PART, "");
         }
         return assignment.get().mayUse(item.ref())
                 ? Optional.of(item)
-                : fault(number, "code", typed, RecordProblem.CODE_UNKNOWN, "");
+                : fault(number, "code", typed, PartRecordProblem.CODE_UNKNOWN, "");
     }
 
-    private Optional<IssuedItem> fault(int row, String column, String value, RecordProblem kind, String expected) {
+    private Optional<IssuedItem> fault(int row, String column, String value, PartRecordProblem kind, String expected) {
         faults.add(kind.fault(row, column, value, expected));
         return Optional.empty();
     }

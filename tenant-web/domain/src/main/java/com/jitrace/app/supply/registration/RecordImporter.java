@@ -2,33 +2,33 @@ package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.media.ArchiveRepository;
-import com.jitrace.app.goods.media.FileArchive;
+import com.jitrace.app.goods.media.UploadedZip;
+import com.jitrace.app.goods.media.UploadedZipRepository;
+import com.jitrace.app.goods.recording.ImportPlaceOption;
 import com.jitrace.app.goods.recording.PartCommissioner;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.recording.PlaceOption;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportRowChange;
+import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
 import com.jitrace.app.organisation.importing.Importer;
-import com.jitrace.app.organisation.importing.RowChange;
-import com.jitrace.app.organisation.importing.RowChange.RowEffect;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.PartRecord;
-import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.app.supply.specification.MeasuredValues;
+import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.FieldFile;
-import com.jitrace.app.table.FieldFile.FieldRow;
-import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.MappedTable;
+import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTableException;
+import com.jitrace.app.table.VoidedRowMark;
 import com.jitrace.app.text.BilingualText;
-import com.jitrace.app.text.ItemNumbers;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.ItemNumberRange;
+import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -63,7 +63,7 @@ public class RecordImporter implements Importer {
     private final PartCommissioner partCommissioner;
     private final PartAssignmentChecker partAssignmentChecker;
     private final PartRecordWriter partRecordWriter;
-    private final ArchiveRepository archiveRepository;
+    private final UploadedZipRepository uploadedZipRepository;
     private final RepeatedSerialFinder repeatedSerialFinder;
 
     @Inject
@@ -72,13 +72,13 @@ public class RecordImporter implements Importer {
             PartCommissioner partCommissioner,
             PartAssignmentChecker partAssignmentChecker,
             PartRecordWriter partRecordWriter,
-            ArchiveRepository archiveRepository,
+            UploadedZipRepository uploadedZipRepository,
             RepeatedSerialFinder repeatedSerialFinder) {
         this.unitOfWork = unitOfWork;
         this.partCommissioner = partCommissioner;
         this.partAssignmentChecker = partAssignmentChecker;
         this.partRecordWriter = partRecordWriter;
-        this.archiveRepository = archiveRepository;
+        this.uploadedZipRepository = uploadedZipRepository;
         this.repeatedSerialFinder = repeatedSerialFinder;
     }
 
@@ -109,7 +109,7 @@ public class RecordImporter implements Importer {
 
     @Override
     public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
-        RecordFile file = RecordFile.read(bytes);
+        PartRecordFile file = PartRecordFile.read(bytes);
         IssuedItem first = firstItem(file).orElseThrow(() -> new UnreadableTableException("part.file-codes"));
         return assignment(first)
                 .map(one -> file.readAs(one.specification().specification()))
@@ -118,21 +118,21 @@ public class RecordImporter implements Importer {
     }
 
     @Override
-    public List<FileField> fields(Table table, ImportOptions options) {
-        RecordFile file = new RecordFile(table);
+    public List<ImportField> fields(Table table, ImportOptions options) {
+        PartRecordFile file = new PartRecordFile(table);
         return file.fields(firstItem(file)
                 .flatMap(this::assignment)
                 .map(one -> one.specification().specification()));
     }
 
-    private Map<String, Code> codes(RecordFile file) {
+    private Map<String, Code> codes(PartRecordFile file) {
         return partCommissioner.read(
                 unitOfWork.user().organisation(),
                 file.rows().stream().map(file::code).toList());
     }
 
     /** It decides the file's part number. */
-    private Optional<IssuedItem> firstItem(RecordFile file) {
+    private Optional<IssuedItem> firstItem(PartRecordFile file) {
         List<Code> codes = file.rows().stream()
                 .map(file::code)
                 .map(codes(file)::get)
@@ -152,16 +152,16 @@ public class RecordImporter implements Importer {
 
     /** A rejected part can have a record, with its deviations. */
     @Override
-    public Set<RowMark> marks(FieldFile file, ImportOptions options) {
-        return Set.of(RowMark.VOIDED, RowMark.CANCELLED, RowMark.RETURNED, RowMark.NEGATIVE);
+    public Set<VoidedRowMark> marks(MappedTable file, ImportOptions options) {
+        return Set.of(VoidedRowMark.VOIDED, VoidedRowMark.CANCELLED, VoidedRowMark.RETURNED, VoidedRowMark.NEGATIVE);
     }
 
     @Override
-    public Writer check(FileCheck check) throws UnreadableTableException {
+    public Writer check(ImportFileCheck check) throws UnreadableTableException {
         check.askAbout(ColumnHeader.HEAT);
         Table table = check.file().table();
         List<List<String>> rows = check.file().rows().map(FieldRow::texts).toList();
-        RecordFile file = RecordFile.of(table.withRows(rows)
+        PartRecordFile file = PartRecordFile.of(table.withRows(rows)
                 .withHeader(IntStream.range(0, table.header().size())
                         .mapToObj(check.file()::fieldOf)
                         .toList()));
@@ -177,8 +177,10 @@ public class RecordImporter implements Importer {
                         assignment,
                         codes,
                         partCommissioner.locate(unitOfWork.user().organisation(), codes.values()),
-                        FileArchive.of(
-                                archiveRepository, unitOfWork, check.options().text(FileArchive.OPTION)))
+                        UploadedZip.of(
+                                uploadedZipRepository,
+                                unitOfWork,
+                                check.options().text(UploadedZip.OPTION)))
                 .check();
         boolean withDeviations = check.options().isSet(WITH_DEVIATIONS);
         List<RecordFileValidator.Good> meant = result.good().stream()
@@ -191,7 +193,7 @@ public class RecordImporter implements Importer {
         (check.options().isSet(ImportOptions.LEAVE_OUT) ? taken : good)
                 .forEach(row -> check.row(row.line(), RowEffect.ADD, () -> describe(row.record())));
         result.faults().stream()
-                .filter(fault -> !withDeviations || !RecordProblem.of(fault).isDeviation())
+                .filter(fault -> !withDeviations || !PartRecordProblem.of(fault).isDeviation())
                 .forEach(fault -> report(fault, check));
         note(good, check);
         return assignment
@@ -202,12 +204,12 @@ public class RecordImporter implements Importer {
                 .orElse(Writer.NOTHING);
     }
 
-    private List<RecordFileValidator.Good> unregistered(List<RecordFileValidator.Good> rows, FileCheck check) {
+    private List<RecordFileValidator.Good> unregistered(List<RecordFileValidator.Good> rows, ImportFileCheck check) {
         Predicate<PartRecord> registered = unitOfWork.inTransaction(() ->
                 registered(rows.stream().map(RecordFileValidator.Good::record).toList()));
         rows.stream()
                 .filter(row -> registered.test(row.record()))
-                .forEach(row -> check.fault(RecordProblem.REGISTERED_ALREADY.fault(
+                .forEach(row -> check.fault(PartRecordProblem.REGISTERED_ALREADY.fault(
                         row.line(), "code", row.record().subject(), "")));
         return rows.stream().filter(row -> !check.hasFault(row.line())).toList();
     }
@@ -221,18 +223,18 @@ public class RecordImporter implements Importer {
         return record -> known.getOrDefault(record.ref(), new BitSet()).get(record.first());
     }
 
-    private static void report(FieldFault fault, FileCheck check) {
+    private static void report(FieldFault fault, ImportFileCheck check) {
         check.fault(fault);
-        if (RecordProblem.of(fault) == RecordProblem.UNKNOWN_CHARACTERISTIC) {
+        if (PartRecordProblem.of(fault) == PartRecordProblem.UNKNOWN_CHARACTERISTIC) {
             check.markUnclear(check.file().columnOf(fault));
         }
     }
 
-    private void note(List<RecordFileValidator.Good> good, FileCheck check) {
+    private void note(List<RecordFileValidator.Good> good, ImportFileCheck check) {
         long deviating =
                 good.stream().filter(RecordFileValidator.Good::deviates).count();
         if (deviating > 0) {
-            check.note(Sentence.of(
+            check.note(LocalisableMessage.of(
                     SUMMARY, check.rowCount(), good.size() - deviating, deviating, check.rowCount() - good.size()));
         }
         unitOfWork
@@ -240,8 +242,9 @@ public class RecordImporter implements Importer {
                 .forEach(check::note);
     }
 
-    private static RowChange describe(PartRecord record) {
-        return RowChange.of(BilingualText.by(language -> ItemNumbers.forPeople(record.subject(), Texts.in(language))))
+    private static ImportRowChange describe(PartRecord record) {
+        return ImportRowChange.of(
+                        BilingualText.by(language -> ItemNumberRange.forPeople(record.subject(), Texts.in(language))))
                 .with("serial", record.serial())
                 .with("lot", record.lot())
                 .with("certificate", record.certificate())
@@ -254,12 +257,13 @@ public class RecordImporter implements Importer {
                 .collect(Collectors.toMap(
                         Map.Entry::getKey,
                         one -> (one.getValue().text() + " "
-                                        + Characteristic.asDrawn(one.getValue().unit()))
+                                        + SpecificationCharacteristic.asDrawn(
+                                                one.getValue().unit()))
                                 .strip()));
     }
 
-    private Writer writer(PartAssignment assignment, List<PartRecord> records, FileCheck check) {
-        Optional<PlaceInput> where = PlaceOption.in(check.options());
+    private Writer writer(PartAssignment assignment, List<PartRecord> records, ImportFileCheck check) {
+        Optional<PlaceInput> where = ImportPlaceOption.in(check.options());
         unitOfWork
                 .inTransaction(() -> partCommissioner.uncovered(assignment.role(), where))
                 .ifPresent(

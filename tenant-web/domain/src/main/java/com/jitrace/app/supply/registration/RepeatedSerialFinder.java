@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.supply.part.PartRepository;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -24,28 +24,28 @@ class RepeatedSerialFinder {
     }
 
     /** @param rows of parts that have no record yet */
-    List<Sentence> notes(String product, List<RecordFileValidator.Good> rows) {
+    List<LocalisableMessage> notes(String product, List<RecordFileValidator.Good> rows) {
         List<RecordFileValidator.Good> numbered =
                 rows.stream().filter(row -> !row.record().serial().isEmpty()).toList();
         Set<String> used = partRepository.usedSerials(
                 product, numbered.stream().map(row -> row.record().serial()).toList());
         Map<String, Integer> firstLines = new HashMap<>();
-        List<Sentence> notes = new ArrayList<>();
+        List<LocalisableMessage> notes = new ArrayList<>();
         for (RecordFileValidator.Good row : numbered) {
             String serial = row.record().serial();
             int line = row.line();
             Integer first = firstLines.putIfAbsent(serial, line);
             if (first != null) {
-                notes.add(Sentence.of("table.serial-twice", line, serial, first));
+                notes.add(LocalisableMessage.of("table.serial-twice", line, serial, first));
             } else if (used.contains(serial)) {
-                notes.add(Sentence.of("table.serial-used", line, serial));
+                notes.add(LocalisableMessage.of("table.serial-used", line, serial));
             }
         }
         return notes.size() <= NOTES_MAX
                 ? notes
                 : Stream.concat(
                                 notes.stream().limit(NOTES_MAX),
-                                Stream.of(Sentence.of("table.serial-more", notes.size() - NOTES_MAX)))
+                                Stream.of(LocalisableMessage.of("table.serial-more", notes.size() - NOTES_MAX)))
                         .toList();
     }
 }

@@ -3,12 +3,12 @@ package com.jitrace.app.supply.registration;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.recording.PartCommissioner;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.PartRecord;
 import com.jitrace.app.supply.part.PartRepository;
-import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.app.supply.specification.MeasuredValues;
+import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import com.jitrace.chain.entry.Ranges;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -49,7 +49,7 @@ public class StandInRegistrar {
      * @param items one for each item of the batch
      */
     public List<Long> register(IssuedBatch batch, List<MakersData> items, PlaceInput where) {
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         Optional<PartAssignment> assignment =
                 partAssignmentChecker.find(who.organisation(), batch.brand(), batch.productId());
         List<PartRecord> records =
@@ -71,7 +71,7 @@ public class StandInRegistrar {
     /** Equal neighbours share a record. It has only the values for which the customer's specification asks. */
     private static List<PartRecord> records(PartAssignment assignment, String ref, List<MakersData> items) {
         Set<String> asked = assignment.specification().specification().characteristics().stream()
-                .map(Characteristic::name)
+                .map(SpecificationCharacteristic::name)
                 .collect(Collectors.toSet());
         List<PartRecord> records = new ArrayList<>();
         int first = 0;

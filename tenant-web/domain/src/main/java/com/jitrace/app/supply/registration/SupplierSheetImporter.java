@@ -1,22 +1,22 @@
 package com.jitrace.app.supply.registration;
 
-import com.jitrace.app.goods.media.ArchiveRepository;
-import com.jitrace.app.goods.media.FileArchive;
+import com.jitrace.app.goods.media.UploadedZip;
+import com.jitrace.app.goods.media.UploadedZipRepository;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.attachment.AttachmentService;
 import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnitsRow;
 import com.jitrace.app.table.UnreadableTableException;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -34,26 +34,26 @@ public class SupplierSheetImporter implements Importer {
     private static final int SHEET_PIECES_MAX = 100_000;
 
     private final UnitOfWork unitOfWork;
-    private final SheetTargetFinder targets;
+    private final SupplierSheetTargetFinder supplierSheetTargetFinder;
     private final SupplierSheetPlanner planner;
     private final SupplierSheetWriter writer;
     private final AttachmentService attachmentService;
-    private final ArchiveRepository archiveRepository;
+    private final UploadedZipRepository uploadedZipRepository;
 
     @Inject
     SupplierSheetImporter(
             UnitOfWork unitOfWork,
-            SheetTargetFinder targets,
+            SupplierSheetTargetFinder supplierSheetTargetFinder,
             SupplierSheetPlanner planner,
             SupplierSheetWriter writer,
             AttachmentService attachmentService,
-            ArchiveRepository archiveRepository) {
+            UploadedZipRepository uploadedZipRepository) {
         this.unitOfWork = unitOfWork;
-        this.targets = targets;
+        this.supplierSheetTargetFinder = supplierSheetTargetFinder;
         this.planner = planner;
         this.writer = writer;
         this.attachmentService = attachmentService;
-        this.archiveRepository = archiveRepository;
+        this.uploadedZipRepository = uploadedZipRepository;
     }
 
     /** @param party the supplier's */
@@ -78,17 +78,19 @@ public class SupplierSheetImporter implements Importer {
 
     @Override
     public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
-        return UnitsRow.intoHeader(TableKind.of(RecordFile.ROWS_MAX, SheetColumns.fields(target(options)))
-                .read(bytes));
+        return UnitsRow.intoHeader(
+                ImportTableLimits.of(PartRecordFile.ROWS_MAX, SupplierSheetColumns.fields(target(options)))
+                        .read(bytes));
     }
 
     @Override
-    public List<FileField> fields(Table table, ImportOptions options) throws UnreadableTableException {
-        return SheetColumns.fields(target(options));
+    public List<ImportField> fields(Table table, ImportOptions options) throws UnreadableTableException {
+        return SupplierSheetColumns.fields(target(options));
     }
 
-    private SheetTarget target(ImportOptions options) throws UnreadableTableException {
-        return targets.find(options.text(PARTY), options.text(PRODUCT))
+    private SupplierSheetTarget target(ImportOptions options) throws UnreadableTableException {
+        return supplierSheetTargetFinder
+                .find(options.text(PARTY), options.text(PRODUCT))
                 .orElseThrow(() -> new UnreadableTableException("sheet.not-authorised"));
     }
 
@@ -98,29 +100,29 @@ public class SupplierSheetImporter implements Importer {
     }
 
     @Override
-    public Writer check(FileCheck check) throws UnreadableTableException {
-        SheetTarget target = target(check.options());
+    public Writer check(ImportFileCheck check) throws UnreadableTableException {
+        SupplierSheetTarget target = target(check.options());
         check.askAbout(ColumnHeader.CODE);
-        FileArchive archive =
-                FileArchive.of(archiveRepository, unitOfWork, check.options().text(FileArchive.OPTION));
-        List<SheetRow> rows =
-                check.file().faults().isEmpty() ? new SheetRowReader(check, target, archive).read() : List.of();
+        UploadedZip archive = UploadedZip.of(
+                uploadedZipRepository, unitOfWork, check.options().text(UploadedZip.OPTION));
+        List<SupplierSheetRow> rows =
+                check.file().faults().isEmpty() ? new SupplierSheetRowReader(check, target, archive).read() : List.of();
         if (!rows.isEmpty()
-                && !check.options().text(FileArchive.OPTION).isEmpty()
+                && !check.options().text(UploadedZip.OPTION).isEmpty()
                 && rows.stream().allMatch(row -> row.fileName().isEmpty())) {
             check.fault(FieldFault.of("", "sheet.archive-unused"));
         }
-        SheetPlan plan = planner.plan(check, target, check.options().text(ORDER), rows);
+        SupplierSheetPlan plan = planner.plan(check, target, check.options().text(ORDER), rows);
         if (plan.pieces() > SHEET_PIECES_MAX) {
             check.fault(FieldFault.of("", "sheet.too-many", SHEET_PIECES_MAX));
         } else if (plan.pieces() > target.codesLeft()) {
             check.fault(FieldFault.of("", "sheet.over-grant", target.codesLeft()));
         }
-        check.note(Sentence.of("sheet.about", target.part().name(), target.supplierName()));
-        List<SheetRow> deviating =
-                plan.added().stream().filter(SheetRow::deviates).toList();
+        check.note(LocalisableMessage.of("sheet.about", target.part().name(), target.supplierName()));
+        List<SupplierSheetRow> deviating =
+                plan.added().stream().filter(SupplierSheetRow::deviates).toList();
         if (!deviating.isEmpty()) {
-            check.note(Sentence.of(
+            check.note(LocalisableMessage.of(
                     "sheet.deviating", deviating.size(), deviating.getFirst().line()));
         }
         long piecesMax = plan.order().isEmpty()
@@ -131,7 +133,7 @@ public class SupplierSheetImporter implements Importer {
                 attachCertificates(plan) instanceof SaveResult.NotStored not ? not : writer.write(plan, piecesMax, run);
     }
 
-    private SaveResult attachCertificates(SheetPlan plan) {
+    private SaveResult attachCertificates(SupplierSheetPlan plan) {
         return plan.certificates().isEmpty()
                 ? SaveResult.Stored.NOTHING
                 : attachmentService.attachCertificates(plan.certificates().stream()

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.supply.part.MakerQueries;
+import com.jitrace.app.supply.part.PartMakerQueries;
 import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.EntryCertified;
@@ -22,15 +22,15 @@ class SupplierSheetListener implements DomainEventListener {
     private final Databases databases;
     private final SupplierSheetRepository sheets;
     private final Outbox outbox;
-    private final MakerQueries makerQueries;
+    private final PartMakerQueries partMakerQueries;
 
     @Inject
     SupplierSheetListener(
-            Databases databases, SupplierSheetRepository sheets, Outbox outbox, MakerQueries makerQueries) {
+            Databases databases, SupplierSheetRepository sheets, Outbox outbox, PartMakerQueries partMakerQueries) {
         this.databases = databases;
         this.sheets = sheets;
         this.outbox = outbox;
-        this.makerQueries = makerQueries;
+        this.partMakerQueries = partMakerQueries;
     }
 
     @Override
@@ -48,7 +48,7 @@ class SupplierSheetListener implements DomainEventListener {
         EntryCertified issue = event.as(EntryCertified.class);
         return databases.inTransaction(brand, () -> {
             if (sheets.beginRegistration(issue.subject())) {
-                List<PartRecordEntry> records = makerQueries.records(issue.subject());
+                List<PartRecordEntry> records = partMakerQueries.records(issue.subject());
                 for (int from = 0; from < records.size(); from += PartCommissioner.ENTRIES_MAX) {
                     List<PartRecordEntry> some =
                             records.subList(from, Math.min(records.size(), from + PartCommissioner.ENTRIES_MAX));

@@ -1,17 +1,17 @@
 package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.serial.PrintedSerial;
-import com.jitrace.app.organisation.importing.FileCheck;
-import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
+import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.attachment.HeldFileQueries;
+import com.jitrace.app.supply.attachment.ItemAttachedFileQueries;
 import com.jitrace.app.supply.part.PartRecord;
 import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.BilingualText;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -24,34 +24,40 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 class SupplierSheetPlanner {
     private final UnitOfWork unitOfWork;
-    private final SheetRecordQueries records;
+    private final SupplierSheetRecordQueries supplierSheetRecordQueries;
     private final CodeLookup codeLookup;
-    private final HeldFileQueries heldFiles;
+    private final ItemAttachedFileQueries itemAttachedFileQueries;
 
     @Inject
     SupplierSheetPlanner(
-            UnitOfWork unitOfWork, SheetRecordQueries records, CodeLookup codeLookup, HeldFileQueries heldFiles) {
-        this.records = records;
+            UnitOfWork unitOfWork,
+            SupplierSheetRecordQueries supplierSheetRecordQueries,
+            CodeLookup codeLookup,
+            ItemAttachedFileQueries itemAttachedFileQueries) {
+        this.supplierSheetRecordQueries = supplierSheetRecordQueries;
         this.unitOfWork = unitOfWork;
         this.codeLookup = codeLookup;
-        this.heldFiles = heldFiles;
+        this.itemAttachedFileQueries = itemAttachedFileQueries;
     }
 
-    SheetPlan plan(FileCheck check, SheetTarget target, String order, List<SheetRow> rows) {
+    SupplierSheetPlan plan(
+            ImportFileCheck check, SupplierSheetTarget target, String order, List<SupplierSheetRow> rows) {
         rows.stream()
-                .filter(row -> LabelText.code(row.record().serial())
+                .filter(row -> ScannedLabelText.code(row.record().serial())
                         .flatMap(codeLookup::locate)
                         .isPresent())
                 .forEach(row -> check.fault(fault(row, "sheet.has-code")));
-        SheetPlan plan = new SheetPlan(target, order, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        SupplierSheetPlan plan =
+                new SupplierSheetPlan(target, order, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         return unitOfWork.inTransaction(() -> {
-            Map<SheetRow.Key, PartRecordEntry> known = records.known(target, rows);
-            Set<PrintedSerial> taken = records.takenMarks(unitOfWork.user().organisation(), rows);
+            Map<SupplierSheetRow.Key, PartRecordEntry> known = supplierSheetRecordQueries.known(target, rows);
+            Set<PrintedSerial> taken =
+                    supplierSheetRecordQueries.takenMarks(unitOfWork.user().organisation(), rows);
             Set<String> knownSerials = known.keySet().stream()
-                    .map(SheetRow.Key::serial)
+                    .map(SupplierSheetRow.Key::serial)
                     .filter(serial -> !serial.isEmpty())
                     .collect(Collectors.toSet());
-            for (SheetRow row : rows) {
+            for (SupplierSheetRow row : rows) {
                 PartRecordEntry stored = known.get(row.key());
                 if (stored != null) {
                     planKnown(check, plan, row, stored);
@@ -59,60 +65,61 @@ class SupplierSheetPlanner {
                     check.fault(fault(row, "sheet.mark-taken"));
                 } else {
                     if (knownSerials.contains(row.record().serial())) {
-                        check.noteOnce(Sentence.of("sheet.other-lot", row.line()));
+                        check.noteOnce(LocalisableMessage.of("sheet.other-lot", row.line()));
                     }
                     plan.added().add(row);
-                    check.row(row.line(), RowChange.RowEffect.ADD, () -> describe(row));
+                    check.row(row.line(), ImportRowChange.RowEffect.ADD, () -> describe(row));
                 }
             }
             return plan;
         });
     }
 
-    private void planKnown(FileCheck check, SheetPlan plan, SheetRow row, PartRecordEntry stored) {
-        PartRecord before = records.read(stored);
+    private void planKnown(
+            ImportFileCheck check, SupplierSheetPlan plan, SupplierSheetRow row, PartRecordEntry stored) {
+        PartRecord before = supplierSheetRecordQueries.read(stored);
         String certificate = row.record().certificate();
-        boolean sentBack =
-                stored.entered().isPresent() && !records.sentBack(stored).isEmpty();
+        boolean sentBack = stored.entered().isPresent()
+                && !supplierSheetRecordQueries.sentBack(stored).isEmpty();
         boolean same =
                 before.measured().equals(row.record().measured()) && row.pieces() == stored.last() - stored.first() + 1;
         if (!same && !sentBack) {
             check.fault(fault(row, row.record().serial().isEmpty() ? "sheet.lot-recorded" : "sheet.other-values"));
             return;
         }
-        RowChange change = RowChange.of(name(row));
+        ImportRowChange change = ImportRowChange.of(name(row));
         if (sentBack) {
             plan.deliveredAgain().add(stored);
             change = change.with("status", BilingualText.of("sheet.again"));
-            check.noteOnce(Sentence.of("sheet.again-how"));
+            check.noteOnce(LocalisableMessage.of("sheet.again-how"));
         }
         if (!certificate.isEmpty()
                 && !certificate.equals(before.certificate())
-                && !heldFiles.isAttached(certificate, stored)) {
-            plan.certificates().add(new SheetPlan.LateCertificate(row, stored));
-            change = change.with(SheetColumns.CERTIFICATE, row.fileName());
+                && !itemAttachedFileQueries.isAttached(certificate, stored)) {
+            plan.certificates().add(new SupplierSheetPlan.LateCertificate(row, stored));
+            change = change.with(SupplierSheetColumns.CERTIFICATE, row.fileName());
         }
         if (change.values().isEmpty() && row.record().serial().isEmpty()) {
-            check.noteOnce(Sentence.of("sheet.lot-repeated", row.line()));
+            check.noteOnce(LocalisableMessage.of("sheet.lot-repeated", row.line()));
         }
         check.row(row.line(), false, change);
     }
 
-    private static FieldFault fault(SheetRow row, String key) {
-        return FieldFault.of(SheetColumns.SERIAL, key).inLine(row.line());
+    private static FieldFault fault(SupplierSheetRow row, String key) {
+        return FieldFault.of(SupplierSheetColumns.SERIAL, key).inLine(row.line());
     }
 
-    private static String name(SheetRow row) {
+    private static String name(SupplierSheetRow row) {
         return row.record().serial().isEmpty()
                 ? row.record().lot()
                 : row.record().serial();
     }
 
-    private static RowChange describe(SheetRow row) {
-        return RowChange.of(name(row))
-                .with(SheetColumns.LOT, row.record().lot())
-                .with(SheetColumns.QUANTITY, row.pieces() == 1 ? "" : String.valueOf(row.pieces()))
-                .with(SheetColumns.CERTIFICATE, row.fileName())
+    private static ImportRowChange describe(SupplierSheetRow row) {
+        return ImportRowChange.of(name(row))
+                .with(SupplierSheetColumns.LOT, row.record().lot())
+                .with(SupplierSheetColumns.QUANTITY, row.pieces() == 1 ? "" : String.valueOf(row.pieces()))
+                .with(SupplierSheetColumns.CERTIFICATE, row.fileName())
                 .withAll(Map.of(), RecordImporter.shown(row.record().measured()));
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.registration;
 
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RefusalRollbackException;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.importing.ImportRun;
@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 class SupplierSheetWriter {
     private final UnitOfWork unitOfWork;
     private final OrganisationDirectory organisationDirectory;
-    private final SheetPartRepository parts;
-    private final SheetCodeIssuer codes;
+    private final SupplierSheetPartRepository supplierSheetPartRepository;
+    private final SupplierSheetCodeIssuer supplierSheetCodeIssuer;
     private final SupplierSheetRepository sheets;
     private final EventPublisher eventPublisher;
 
@@ -28,34 +28,34 @@ class SupplierSheetWriter {
     SupplierSheetWriter(
             UnitOfWork unitOfWork,
             OrganisationDirectory organisationDirectory,
-            SheetPartRepository parts,
-            SheetCodeIssuer codes,
+            SupplierSheetPartRepository supplierSheetPartRepository,
+            SupplierSheetCodeIssuer supplierSheetCodeIssuer,
             SupplierSheetRepository sheets,
             EventPublisher eventPublisher) {
         this.organisationDirectory = organisationDirectory;
-        this.parts = parts;
+        this.supplierSheetPartRepository = supplierSheetPartRepository;
         this.unitOfWork = unitOfWork;
-        this.codes = codes;
+        this.supplierSheetCodeIssuer = supplierSheetCodeIssuer;
         this.sheets = sheets;
         this.eventPublisher = eventPublisher;
     }
 
     /** @param piecesMax of all sheets of the plan's order, if it has one */
-    SaveResult write(SheetPlan plan, long piecesMax, ImportRun run) {
-        String ref = codes.prepare(plan);
+    SaveResult write(SupplierSheetPlan plan, long piecesMax, ImportRun run) {
+        String ref = supplierSheetCodeIssuer.prepare(plan);
         String brand = organisationDirectory.brandParty(unitOfWork.user().organisation());
         try {
             return unitOfWork.inTransaction(() -> {
-                codes.lock();
+                supplierSheetCodeIssuer.lock();
                 return run.whole(() -> {
-                    List<Long> submissions =
-                            new ArrayList<>(parts.deliverAgain(unitOfWork.user(), brand, plan.deliveredAgain()));
+                    List<Long> submissions = new ArrayList<>(
+                            supplierSheetPartRepository.deliverAgain(unitOfWork.user(), brand, plan.deliveredAgain()));
                     if (!plan.added().isEmpty()) {
                         submissions.add(add(plan, ref, piecesMax));
                     }
                     long changed = Stream.concat(
                                     plan.deliveredAgain().stream(),
-                                    plan.certificates().stream().map(SheetPlan.LateCertificate::stored))
+                                    plan.certificates().stream().map(SupplierSheetPlan.LateCertificate::stored))
                             .map(PartRecordEntry::commitment)
                             .distinct()
                             .count();
@@ -67,23 +67,23 @@ class SupplierSheetWriter {
                 });
             });
         } catch (RefusalRollbackException e) {
-            Refusal refusal = e.refusals().getFirst();
+            MovementRefusal refusal = e.refusals().getFirst();
             return SaveResult.NotStored.of(
                     "", refusal.code(), refusal.arguments().toArray());
         }
     }
 
-    private long add(SheetPlan plan, String ref, long piecesMax) {
-        SheetTarget target = plan.target();
-        if (parts.hasAny(plan)) {
-            throw SheetCodeIssuer.refused("sheet.meanwhile");
+    private long add(SupplierSheetPlan plan, String ref, long piecesMax) {
+        SupplierSheetTarget target = plan.target();
+        if (supplierSheetPartRepository.hasAny(plan)) {
+            throw SupplierSheetCodeIssuer.refused("sheet.meanwhile");
         } else if (!plan.order().isEmpty()
                 && sheets.piecesOfOrder(target.supplier(), target.part().id(), plan.order()) + plan.pieces()
                         > piecesMax) {
-            throw SheetCodeIssuer.refused("sheet.over-order", piecesMax);
+            throw SupplierSheetCodeIssuer.refused("sheet.over-order", piecesMax);
         }
-        long issue = codes.issue(plan, ref);
-        parts.add(plan, ref, issue);
+        long issue = supplierSheetCodeIssuer.issue(plan, ref);
+        supplierSheetPartRepository.add(plan, ref, issue);
         sheets.add(new SupplierSheet(
                 ref,
                 target.supplier(),

@@ -3,7 +3,7 @@ package com.jitrace.app.supply.source;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -63,7 +63,7 @@ public class PartComparisonService {
     public Optional<PartOnRecord> of(GateScan scan) {
         OrganisationId self = unitOfWork.user().organisation();
         return scan.item().map(item -> {
-            Optional<IssuedItem> foreign = LabelText.code(scan.seen())
+            Optional<IssuedItem> foreign = ScannedLabelText.code(scan.seen())
                     .flatMap(codeLookup::locate)
                     .filter(label -> !label.brand().equals(self));
             String picture = foreign.flatMap(label -> picture(label.brand(), label.productId(), label.ref()))

@@ -8,7 +8,7 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -18,7 +18,7 @@ import com.jitrace.app.supply.link.SupplyOriginService;
 import com.jitrace.app.supply.part.EnteredBy;
 import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.supply.part.PartRepository;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -61,19 +61,20 @@ public class PartSourceReader {
 
     /** Those of these items, at most some hundred, that are parts supplied to the signed-in manufacturer. Auditors get short labels. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
-    public List<PartSource> read(String ref, Run.Span items) {
-        SignedIn who = unitOfWork.user();
+    public List<PartSource> read(String ref, ItemStateRun.Span items) {
+        SignedInUser who = unitOfWork.user();
         boolean handlesParts = HANDLING_PARTS.stream().anyMatch(who::has);
         return handlesParts || who.has(Role.AUDITOR) ? read(who.organisation(), ref, items, handlesParts) : List.of();
     }
 
     /** The source of a manufacturer's part, with its short label. The caller decides what of it the reader may know. */
     public Optional<PartSource> find(IssuedItem part) {
-        return read(part.brand(), part.ref(), new Run.Span(part.index(), part.index()), false).stream()
+        return read(part.brand(), part.ref(), new ItemStateRun.Span(part.index(), part.index()), false).stream()
                 .findFirst();
     }
 
-    private List<PartSource> read(OrganisationId manufacturer, String ref, Run.Span items, boolean wholeLabels) {
+    private List<PartSource> read(
+            OrganisationId manufacturer, String ref, ItemStateRun.Span items, boolean wholeLabels) {
         if (codeRevealService
                 .findBatch(ref)
                 .filter(batch -> batch.brand().equals(manufacturer))
@@ -93,12 +94,12 @@ public class PartSourceReader {
     /** For one item of a record that the signed-in manufacturer has read. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
     public Optional<PartSource> of(PartRecordEntry record, int index) {
-        return sources(unitOfWork.user().organisation(), record, new Run.Span(index, index), true).stream()
+        return sources(unitOfWork.user().organisation(), record, new ItemStateRun.Span(index, index), true).stream()
                 .findFirst();
     }
 
     private List<PartSource> sources(
-            OrganisationId manufacturer, PartRecordEntry record, Run.Span items, boolean wholeLabels) {
+            OrganisationId manufacturer, PartRecordEntry record, ItemStateRun.Span items, boolean wholeLabels) {
         return partnerLookup
                 .directory(manufacturer)
                 .find(record.authorParty())
@@ -107,7 +108,11 @@ public class PartSourceReader {
     }
 
     private List<PartSource> sources(
-            OrganisationId manufacturer, PartRecordEntry record, String supplier, Run.Span items, boolean wholeLabels) {
+            OrganisationId manufacturer,
+            PartRecordEntry record,
+            String supplier,
+            ItemStateRun.Span items,
+            boolean wholeLabels) {
         String ref = record.ref();
         Optional<String> brand =
                 firstMaker(ref).flatMap(organisationDirectory::find).map(Organisation::name);

@@ -20,7 +20,7 @@ public record MeasuredValues(Map<String, Value> values) {
             if (text.isBlank() || text.length() > CHARACTERS_MAX) {
                 throw new IllegalArgumentException("a value has 1 to " + CHARACTERS_MAX + " characters: " + text);
             }
-            if (!unit.isEmpty() && !Characteristic.isUnit(unit)) {
+            if (!unit.isEmpty() && !SpecificationCharacteristic.isUnit(unit)) {
                 throw new IllegalArgumentException("not a unit: " + unit);
             }
         }
@@ -29,7 +29,7 @@ public record MeasuredValues(Map<String, Value> values) {
     public MeasuredValues {
         values = Map.copyOf(values);
         for (String name : values.keySet()) {
-            if (name.isBlank() || name.length() > Characteristic.NAME_CHARACTERS_MAX) {
+            if (name.isBlank() || name.length() > SpecificationCharacteristic.NAME_CHARACTERS_MAX) {
                 throw new IllegalArgumentException("not a characteristic's name: " + name);
             }
         }

@@ -14,7 +14,8 @@ import java.util.function.Function;
  * @param characteristics at most 100, with different names
  * @param attachments documents and drawings, at most 20
  */
-public record Specification(List<Characteristic> characteristics, List<SpecificationDocument> attachments) {
+public record Specification(
+        List<SpecificationCharacteristic> characteristics, List<SpecificationDocument> attachments) {
     public static final int CHARACTERISTICS_MAX = 100;
     public static final int ATTACHMENTS_MAX = 20;
 
@@ -29,7 +30,7 @@ public record Specification(List<Characteristic> characteristics, List<Specifica
             throw new IllegalArgumentException("up to " + ATTACHMENTS_MAX + " files, not " + attachments.size());
         }
         Set<String> names = new HashSet<>();
-        for (Characteristic one : characteristics) {
+        for (SpecificationCharacteristic one : characteristics) {
             if (!names.add(one.name())) {
                 throw new IllegalArgumentException("two characteristics have the name " + one.name());
             }
@@ -44,7 +45,7 @@ public record Specification(List<Characteristic> characteristics, List<Specifica
     public CanonicalJson json() {
         return CanonicalJson.EMPTY
                 .with("attachments", array(attachments, SpecificationDocument::json))
-                .with("characteristics", array(characteristics, Characteristic::json));
+                .with("characteristics", array(characteristics, SpecificationCharacteristic::json));
     }
 
     /** SHA-256 over the canonical JSON, 64 hex digits. */
@@ -54,7 +55,7 @@ public record Specification(List<Characteristic> characteristics, List<Specifica
 
     public static Specification parse(CanonicalJson json) {
         return new Specification(
-                list(json, "characteristics", Characteristic::parse),
+                list(json, "characteristics", SpecificationCharacteristic::parse),
                 list(json, "attachments", SpecificationDocument::parse));
     }
 

@@ -32,7 +32,7 @@ public record SpecificationComparison(List<Deviation> deviations) {
 
     static SpecificationComparison of(Specification specification, MeasuredValues measured) {
         List<Deviation> deviations = new ArrayList<>();
-        for (Characteristic wanted : specification.characteristics()) {
+        for (SpecificationCharacteristic wanted : specification.characteristics()) {
             Optional<MeasuredValues.Value> value = measured.value(wanted.name());
             kind(wanted, value)
                     .ifPresent(kind -> deviations.add(new Deviation(
@@ -44,7 +44,7 @@ public record SpecificationComparison(List<Deviation> deviations) {
         return new SpecificationComparison(deviations);
     }
 
-    private static Optional<Kind> kind(Characteristic wanted, Optional<MeasuredValues.Value> value) {
+    private static Optional<Kind> kind(SpecificationCharacteristic wanted, Optional<MeasuredValues.Value> value) {
         if (value.isEmpty()) {
             return wanted.required() ? Optional.of(Kind.MISSING) : Optional.empty();
         }

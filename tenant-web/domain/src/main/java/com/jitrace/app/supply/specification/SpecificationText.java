@@ -17,7 +17,7 @@ public final class SpecificationText {
 
     public sealed interface Reading permits Read, Unread {}
 
-    public record Read(List<Characteristic> characteristics) implements Reading {}
+    public record Read(List<SpecificationCharacteristic> characteristics) implements Reading {}
 
     /** @param line the first unreadable line, as typed */
     public record Unread(String line) implements Reading {}
@@ -25,10 +25,10 @@ public final class SpecificationText {
     private SpecificationText() {}
 
     public static Reading read(String text) {
-        List<Characteristic> all = new ArrayList<>();
+        List<SpecificationCharacteristic> all = new ArrayList<>();
         for (String line : text.split("\\R")) {
             if (!line.isBlank()) {
-                Optional<Characteristic> one = line(line);
+                Optional<SpecificationCharacteristic> one = line(line);
                 if (one.isEmpty()) {
                     return new Unread(line.strip());
                 }
@@ -38,7 +38,7 @@ public final class SpecificationText {
         return new Read(all);
     }
 
-    private static Optional<Characteristic> line(String line) {
+    private static Optional<SpecificationCharacteristic> line(String line) {
         List<String> fields = new ArrayList<>(
                 Arrays.stream(line.split(";", -1)).map(String::strip).toList());
         boolean optional = takeFlag(fields, "optional");
@@ -49,15 +49,15 @@ public final class SpecificationText {
                 String name = fields.get(0).substring(0, equals).strip();
                 NominalValue words = new NominalValue.Words(
                         fields.get(0).substring(equals + 1).strip());
-                return Optional.of(new Characteristic(name, "", words, !optional, confidential));
+                return Optional.of(new SpecificationCharacteristic(name, "", words, !optional, confidential));
             }
             if (fields.size() != NUMBER_FIELDS) {
                 return Optional.empty();
             }
             NominalValue number =
                     new NominalValue.Number(decimal(fields.get(1)), limit(fields.get(2)), limit(fields.get(3)));
-            return Optional.of(new Characteristic(
-                    fields.get(0), Characteristic.asUcum(fields.get(4)), number, !optional, confidential));
+            return Optional.of(new SpecificationCharacteristic(
+                    fields.get(0), SpecificationCharacteristic.asUcum(fields.get(4)), number, !optional, confidential));
         } catch (IllegalArgumentException unreadable) {
             return Optional.empty(); // the caller gets the line and can show it to the user
         }
@@ -79,11 +79,11 @@ public final class SpecificationText {
     }
 
     /** The characteristics as text that {@link #read} accepts. */
-    public static String write(List<Characteristic> characteristics) {
+    public static String write(List<SpecificationCharacteristic> characteristics) {
         return characteristics.stream().map(SpecificationText::line).collect(Collectors.joining("\n"));
     }
 
-    private static String line(Characteristic one) {
+    private static String line(SpecificationCharacteristic one) {
         String flags = (one.required() ? "" : "; optional") + (one.confidential() ? "; confidential" : "");
         if (one.target() instanceof NominalValue.Number number) {
             return String.join(
@@ -92,7 +92,7 @@ public final class SpecificationText {
                             Decimal.written(number.nominal()),
                             number.lower().map(Decimal::written).orElse(""),
                             number.upper().map(Decimal::written).orElse(""),
-                            Characteristic.asDrawn(one.unit()))
+                            SpecificationCharacteristic.asDrawn(one.unit()))
                     + flags;
         }
         return one.name() + " = " + ((NominalValue.Words) one.target()).expected() + flags;

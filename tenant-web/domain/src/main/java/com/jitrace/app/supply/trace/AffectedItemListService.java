@@ -9,8 +9,8 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.table.CsvLine;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -88,7 +88,7 @@ public class AffectedItemListService {
                 .name();
         Map<String, String> names = new HashMap<>(Map.of("", ""));
         for (int from = items.nextSetBit(0); from >= 0; from = items.nextSetBit(from + ITEMS_PER_QUERY_MAX)) {
-            for (Run run : visibleRuns(batch.ref(), from, from + ITEMS_PER_QUERY_MAX - 1)) {
+            for (ItemStateRun run : visibleRuns(batch.ref(), from, from + ITEMS_PER_QUERY_MAX - 1)) {
                 ItemState state = run.state();
                 for (int index = items.nextSetBit(run.first());
                         index >= 0 && index <= run.last();
@@ -109,8 +109,10 @@ public class AffectedItemListService {
         }
     }
 
-    private List<Run> visibleRuns(String ref, int first, int last) {
-        return unitOfWork.inTransaction(() -> Run.within(readModelQueries.runs(ref, first, last), first, last)).stream()
+    private List<ItemStateRun> visibleRuns(String ref, int first, int last) {
+        return unitOfWork
+                .inTransaction(() -> ItemStateRun.within(readModelQueries.runs(ref, first, last), first, last))
+                .stream()
                 .filter(run -> !run.state().status().isEmpty())
                 .toList();
     }

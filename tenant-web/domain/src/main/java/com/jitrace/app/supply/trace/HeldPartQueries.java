@@ -1,13 +1,13 @@
 package com.jitrace.app.supply.trace;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.hold.PartHoldRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.PartUse;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -31,20 +31,21 @@ class HeldPartQueries {
         this.partQueries = partQueries;
     }
 
-    Pieces held() {
-        return Pieces.of(
+    ItemSet held() {
+        return ItemSet.of(
                 partHoldRepository.allInForce().stream().flatMap(this::items).toList());
     }
 
-    private Stream<Pieces.Stretch> items(PartHold.Target hold) {
+    private Stream<ItemSet.Stretch> items(PartHold.Target hold) {
         if (hold.scope().equals(PartHold.LOT)) {
             return partQueries.itemsOf(hold.target()).stream()
-                    .map(row -> new Pieces.Stretch(row.ref(), row.run().span()));
+                    .map(row -> new ItemSet.Stretch(row.ref(), row.run().span()));
         }
-        return Run.within(readModelQueries.runs(hold.target(), hold.first(), hold.last()), hold.first(), hold.last())
+        return ItemStateRun.within(
+                        readModelQueries.runs(hold.target(), hold.first(), hold.last()), hold.first(), hold.last())
                 .stream()
                 .filter(run -> !NOT_IN_STORE.contains(run.state().status()))
-                .map(run -> new Pieces.Stretch(hold.target(), run.span()));
+                .map(run -> new ItemSet.Stretch(hold.target(), run.span()));
     }
 
     ItemState state(ItemName item) {
@@ -53,7 +54,9 @@ class HeldPartQueries {
 
     /** The item that this one is built into, like 7F3KQ/12; or "". */
     String around(ItemName item) {
-        return partQueries.usesOf(item.batch(), new Run.Span(item.index(), item.index()), Trace.NODES_MAX).stream()
+        return partQueries
+                .usesOf(item.batch(), new ItemStateRun.Span(item.index(), item.index()), Trace.NODES_MAX)
+                .stream()
                 .filter(PartUse::inside)
                 .map(use -> use.parentRef() + "/" + use.parentIndex())
                 .findFirst()

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.trace;
 
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.source.PartSourceReader;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -52,12 +52,12 @@ public class HeldPartService {
 
     /** The query's text may be whatever starts a trace: a label, a serial number or a lot. */
     public ListRows<HeldPart> page(ListQuery query) {
-        Pieces held = unitOfWork.inTransaction(queries::held);
-        Pieces wanted = query.text().isBlank()
+        ItemSet held = unitOfWork.inTransaction(queries::held);
+        ItemSet wanted = query.text().isBlank()
                 ? held
                 : starts.find(unitOfWork.user().organisation(), query.text())
                         .map(origin -> held.and(origin.pieces()))
-                        .orElse(Pieces.NONE);
+                        .orElse(ItemSet.NONE);
         List<ItemName> items = wanted.stretches().stream()
                 .flatMap(some -> IntStream.rangeClosed(
                                 some.span().first(), some.span().last())
@@ -68,7 +68,7 @@ public class HeldPartService {
     }
 
     private HeldPart read(ItemName item) {
-        Run.Span one = new Run.Span(item.index(), item.index());
+        ItemStateRun.Span one = new ItemStateRun.Span(item.index(), item.index());
         String product = productNameService.find(item.batch()).orElse("");
         Optional<PartSource> source = sources.read(item.batch(), one).stream().findFirst();
         return unitOfWork.inTransaction(() -> {

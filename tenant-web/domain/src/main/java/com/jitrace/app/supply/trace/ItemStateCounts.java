@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.trace;
 
+import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.RunRepository;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,11 +40,11 @@ public record ItemStateCounts(List<Standing> all) {
         return state.status().equals(ItemState.SOLD) && !state.region().isEmpty() ? state.region() : state.place();
     }
 
-    static ItemStateCounts read(RunRepository runRepository, TraceOrigin.Stretch items) {
+    static ItemStateCounts read(ItemRunRepository itemRunRepository, TraceOrigin.Stretch items) {
         Map<Standing, Long> counted = new LinkedHashMap<>();
         long told = 0;
         for (Map.Entry<ItemState, Long> group :
-                runRepository.countByState(items.ref(), items.span()).entrySet()) {
+                itemRunRepository.countByState(items.ref(), items.span()).entrySet()) {
             ItemState state = group.getKey();
             long count = group.getValue();
             counted.merge(

@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.RunRepository;
+import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -21,7 +21,7 @@ public class ProductNameService {
     private final CodeLookup codeLookup;
     private final ProductCatalogue productCatalogue;
     private final CurrentUser user;
-    private final RunRepository runRepository;
+    private final ItemRunRepository itemRunRepository;
 
     @Inject
     ProductNameService(
@@ -29,18 +29,18 @@ public class ProductNameService {
             CodeLookup codeLookup,
             ProductCatalogue productCatalogue,
             CurrentUser user,
-            RunRepository runRepository) {
+            ItemRunRepository itemRunRepository) {
         this.databases = databases;
         this.codeLookup = codeLookup;
         this.productCatalogue = productCatalogue;
         this.user = user;
-        this.runRepository = runRepository;
+        this.itemRunRepository = itemRunRepository;
     }
 
     /** The name of a batch's product; empty when this organisation may not see any of its items. */
     public Optional<String> find(String ref) {
         OrganisationId self = user.required().organisation();
-        boolean told = databases.inTransaction(self, () -> runRepository.knowsItemsOf(ref));
+        boolean told = databases.inTransaction(self, () -> itemRunRepository.knowsItemsOf(ref));
         return told
                 ? codeLookup
                         .findBatch(ref)

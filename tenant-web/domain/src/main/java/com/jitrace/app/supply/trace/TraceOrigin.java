@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.trace;
 
-import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import java.util.List;
 
 /**
@@ -13,7 +13,7 @@ import java.util.List;
  */
 public record TraceOrigin(String title, String lot, List<Stretch> items) {
     /** Items first…last of a batch. */
-    public record Stretch(String ref, Run.Span span) {
+    public record Stretch(String ref, ItemStateRun.Span span) {
         public int count() {
             return span.last() - span.first() + 1;
         }
@@ -32,7 +32,7 @@ public record TraceOrigin(String title, String lot, List<Stretch> items) {
         return items.stream().mapToLong(Stretch::count).sum();
     }
 
-    public static TraceOrigin of(Pieces items) {
+    public static TraceOrigin of(ItemSet items) {
         return new TraceOrigin(
                 "",
                 "",
@@ -41,9 +41,9 @@ public record TraceOrigin(String title, String lot, List<Stretch> items) {
                         .toList());
     }
 
-    public Pieces pieces() {
-        return Pieces.of(items.stream()
-                .map(some -> new Pieces.Stretch(some.ref(), some.span()))
+    public ItemSet pieces() {
+        return ItemSet.of(items.stream()
+                .map(some -> new ItemSet.Stretch(some.ref(), some.span()))
                 .toList());
     }
 }

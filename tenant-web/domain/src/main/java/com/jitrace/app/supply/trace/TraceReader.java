@@ -9,10 +9,10 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.PartUse;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.RunRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -31,9 +31,9 @@ class TraceReader {
     private final LotRepository lotRepository;
     private final ProductRepository productRepository;
     private final TraceStopReader.Factory knownStopsFactory;
-    private final TraceQueries traceQueries;
+    private final TraceLotQueries traceLotQueries;
     private final PartQueries partQueries;
-    private final RunRepository runRepository;
+    private final ItemRunRepository itemRunRepository;
 
     @Inject
     TraceReader(
@@ -44,9 +44,9 @@ class TraceReader {
             LotRepository lotRepository,
             ProductRepository productRepository,
             TraceStopReader.Factory knownStopsFactory,
-            TraceQueries traceQueries,
+            TraceLotQueries traceLotQueries,
             PartQueries partQueries,
-            RunRepository runRepository) {
+            ItemRunRepository itemRunRepository) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.productCatalogue = productCatalogue;
@@ -54,9 +54,9 @@ class TraceReader {
         this.lotRepository = lotRepository;
         this.productRepository = productRepository;
         this.knownStopsFactory = knownStopsFactory;
-        this.traceQueries = traceQueries;
+        this.traceLotQueries = traceLotQueries;
         this.partQueries = partQueries;
-        this.runRepository = runRepository;
+        this.itemRunRepository = itemRunRepository;
     }
 
     /** The journey of the first of these items. */
@@ -131,9 +131,11 @@ class TraceReader {
                 items,
                 names.getOrDefault(items.ref(), ""),
                 told.state(),
-                items.count() == 1 ? ItemStateCounts.of(told.state(), 1) : ItemStateCounts.read(runRepository, items),
+                items.count() == 1
+                        ? ItemStateCounts.of(told.state(), 1)
+                        : ItemStateCounts.read(itemRunRepository, items),
                 told.maker(),
-                lot.isEmpty() ? traceQueries.recordedLots(items, told) : label(lot),
+                lot.isEmpty() ? traceLotQueries.recordedLots(items, told) : label(lot),
                 told.records());
     }
 

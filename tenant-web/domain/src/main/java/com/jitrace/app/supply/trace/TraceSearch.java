@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.goods.lot.MaterialUnit;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartUse;
-import com.jitrace.app.sync.readmodel.Run;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -77,6 +77,6 @@ record TraceSearch(List<Step> steps, boolean more, boolean deeper) {
     }
 
     static TraceOrigin.Stretch parent(PartUse use) {
-        return new TraceOrigin.Stretch(use.parentRef(), new Run.Span(use.parentIndex(), use.parentIndex()));
+        return new TraceOrigin.Stretch(use.parentRef(), new ItemStateRun.Span(use.parentIndex(), use.parentIndex()));
     }
 }

@@ -60,7 +60,7 @@ public class TraceService {
     }
 
     /** Everything that contains it, in numbers. */
-    public Optional<ImpactSummary> readReach(String typed) {
+    public Optional<FaultImpactSummary> readReach(String typed) {
         OrganisationId self = user.required().organisation();
         return origins.find(self, typed).map(origin -> whereUsedFinder.reach(self, origin));
     }
@@ -71,7 +71,7 @@ public class TraceService {
     }
 
     /** Everything that contains these goods, in numbers; the caller has checked that the organisation may see them. */
-    public ImpactSummary readReach(TraceOrigin origin) {
+    public FaultImpactSummary readReach(TraceOrigin origin) {
         return whereUsedFinder.reach(user.required().organisation(), origin);
     }
 

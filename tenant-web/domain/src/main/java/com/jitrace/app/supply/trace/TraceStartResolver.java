@@ -2,7 +2,7 @@ package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -13,10 +13,10 @@ import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -71,7 +71,7 @@ class TraceStartResolver {
 
         Optional<IssuedItem> located = codeLookup.read(self, text).flatMap(codeLookup::locate);
         // a short serial can equal the label of a lot, which must not be hidden from a trace
-        boolean mayBeLot = LabelText.code(text).isEmpty();
+        boolean mayBeLot = ScannedLabelText.code(text).isEmpty();
         return databases.inTransaction(
                 self,
                 () -> located.flatMap(item -> (mayBeLot ? lot(text) : Optional.<TraceOrigin>empty())
@@ -90,13 +90,15 @@ class TraceStartResolver {
 
     /** Tried last, because a lot can be called "SEALS 7". */
     private Optional<TraceOrigin> numbered(String text) {
-        return ItemNumbers.read(text).flatMap(some -> ofNumbers(text, some));
+        return ItemNumberRange.read(text).flatMap(some -> ofNumbers(text, some));
     }
 
-    private Optional<TraceOrigin> ofNumbers(String title, ItemNumbers some) {
+    private Optional<TraceOrigin> ofNumbers(String title, ItemNumberRange some) {
         return some.isOne()
                 ? item(some.ref(), some.first())
-                : visible(title, List.of(new TraceOrigin.Stretch(some.ref(), new Run.Span(some.first(), some.last()))));
+                : visible(
+                        title,
+                        List.of(new TraceOrigin.Stretch(some.ref(), new ItemStateRun.Span(some.first(), some.last()))));
     }
 
     private Optional<TraceOrigin> item(String ref, int index) {
@@ -104,7 +106,9 @@ class TraceStartResolver {
         return state.status().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new TraceOrigin(
-                        ref + "/" + index, "", List.of(new TraceOrigin.Stretch(ref, new Run.Span(index, index)))));
+                        ref + "/" + index,
+                        "",
+                        List.of(new TraceOrigin.Stretch(ref, new ItemStateRun.Span(index, index)))));
     }
 
     private Optional<TraceOrigin> batch(String text) {
@@ -115,7 +119,7 @@ class TraceStartResolver {
     }
 
     private static TraceOrigin.Stretch whole(CertifiedBatch batch) {
-        return new TraceOrigin.Stretch(batch.ref(), new Run.Span(0, batch.count() - 1));
+        return new TraceOrigin.Stretch(batch.ref(), new ItemStateRun.Span(0, batch.count() - 1));
     }
 
     private Optional<TraceOrigin> lot(String text) {
@@ -156,8 +160,8 @@ class TraceStartResolver {
                 .distinct()
                 .count();
         List<TraceOrigin.Stretch> numbered = new ArrayList<>();
-        records.forEach(record ->
-                join(numbered, new TraceOrigin.Stretch(record.ref(), new Run.Span(record.first(), record.last()))));
+        records.forEach(record -> join(
+                numbered, new TraceOrigin.Stretch(record.ref(), new ItemStateRun.Span(record.first(), record.last()))));
         // each query would look through the thousands of records of a lot for changes
         partRepository.detach(records);
         return lots == 1 ? visible(text, numbered) : Optional.empty();
@@ -166,8 +170,9 @@ class TraceStartResolver {
     private Optional<TraceOrigin> visible(String title, List<TraceOrigin.Stretch> named) {
         List<TraceOrigin.Stretch> items = new ArrayList<>();
         for (TraceOrigin.Stretch some : named) {
-            Run.Span span = some.span();
-            Run.within(readModelQueries.runs(some.ref(), span.first(), span.last()), span.first(), span.last()).stream()
+            ItemStateRun.Span span = some.span();
+            ItemStateRun.within(readModelQueries.runs(some.ref(), span.first(), span.last()), span.first(), span.last())
+                    .stream()
                     .filter(run -> !run.state().status().isEmpty())
                     .forEach(run -> join(items, new TraceOrigin.Stretch(some.ref(), run.span())));
         }
@@ -184,7 +189,8 @@ class TraceStartResolver {
                     items.size() - 1,
                     new TraceOrigin.Stretch(
                             last.ref(),
-                            new Run.Span(last.span().first(), next.span().last())));
+                            new ItemStateRun.Span(
+                                    last.span().first(), next.span().last())));
         } else {
             items.add(next);
         }

@@ -4,8 +4,8 @@ import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -59,14 +59,14 @@ final class TraceStopReader {
 
     /** @param indexes ascending */
     private void read(String ref, List<Integer> indexes) {
-        Run.Span span = new Run.Span(indexes.get(0), indexes.get(indexes.size() - 1));
-        List<Run> runs = readModelQueries.runs(ref, span.first(), span.last());
+        ItemStateRun.Span span = new ItemStateRun.Span(indexes.get(0), indexes.get(indexes.size() - 1));
+        List<ItemStateRun> runs = readModelQueries.runs(ref, span.first(), span.last());
         List<ItemEvent> makings = readModelQueries.makings(ref, span);
         List<PartRecordEntry> records = partRepository.records(ref, span.first(), span.last());
         for (int index : indexes) {
             runs.stream()
                     .filter(run -> run.first() <= index && index <= run.last())
-                    .map(Run::state)
+                    .map(ItemStateRun::state)
                     .filter(state -> !state.status().isEmpty())
                     .findFirst()
                     .ifPresent(state -> told.put(

@@ -6,9 +6,9 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.supply.hold.BlockedPartFinder;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -28,7 +28,7 @@ public class TraceWarningService {
     private final ReadModelQueries readModelQueries;
     private final CurrentUser user;
     private final BlockedPartFinder.Factory blockedPartsFactory;
-    private final TraceQueries traceQueries;
+    private final TraceLotQueries traceLotQueries;
     private final PartQueries partQueries;
 
     @Inject
@@ -37,20 +37,20 @@ public class TraceWarningService {
             ReadModelQueries readModelQueries,
             CurrentUser user,
             BlockedPartFinder.Factory blockedPartsFactory,
-            TraceQueries traceQueries,
+            TraceLotQueries traceLotQueries,
             PartQueries partQueries) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.user = user;
         this.blockedPartsFactory = blockedPartsFactory;
-        this.traceQueries = traceQueries;
+        this.traceLotQueries = traceLotQueries;
         this.partQueries = partQueries;
     }
 
     /** By the id of the stop; stops without a warning may be left out. */
     public Map<Integer, Warning> of(Trace trace) {
         return databases.inTransaction(user.required().organisation(), () -> {
-            traceQueries.readOnly();
+            traceLotQueries.readOnly();
             BlockedPartFinder blocked = blockedPartsFactory.create(readModelQueries);
             Map<Integer, Warning> warnings = new HashMap<>();
             Map<String, BitSet> used = usedByBatch(trace);
@@ -70,14 +70,14 @@ public class TraceWarningService {
 
     /** One query for all stops of a batch. */
     private Map<String, BitSet> usedByBatch(Trace trace) {
-        Map<String, Run.Span> hulls = new HashMap<>();
+        Map<String, ItemStateRun.Span> hulls = new HashMap<>();
         for (TraceNode node : trace.nodes()) {
             if (node.content() instanceof TraceNode.Items stop) {
                 hulls.merge(
                         stop.items().ref(),
                         stop.items().span(),
-                        (one, other) ->
-                                new Run.Span(Math.min(one.first(), other.first()), Math.max(one.last(), other.last())));
+                        (one, other) -> new ItemStateRun.Span(
+                                Math.min(one.first(), other.first()), Math.max(one.last(), other.last())));
             }
         }
         Map<String, BitSet> used = new HashMap<>();
@@ -87,12 +87,12 @@ public class TraceWarningService {
 
     private Warning of(BlockedPartFinder blocked, TraceNode.Items stop, BitSet used) {
         String ref = stop.items().ref();
-        Run.Span span = stop.items().span();
+        ItemStateRun.Span span = stop.items().span();
         String product =
                 readModelQueries.batch(ref).map(CertifiedBatch::productId).orElse("");
-        List<Run> runs = stop.count() == 1 || !blocked.mayConcern(product, ref)
-                ? List.of(new Run(span.first(), span.last(), stop.state()))
-                : Run.within(readModelQueries.runs(ref, span.first(), span.last()), span.first(), span.last());
+        List<ItemStateRun> runs = stop.count() == 1 || !blocked.mayConcern(product, ref)
+                ? List.of(new ItemStateRun(span.first(), span.last(), stop.state()))
+                : ItemStateRun.within(readModelQueries.runs(ref, span.first(), span.last()), span.first(), span.last());
         return new Warning(
                 runs.stream()
                         .mapToLong(run -> blocked.recalled(product, ref, run).cardinality())

@@ -2,15 +2,15 @@ package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.goods.lot.MaterialRepository;
 import com.jitrace.app.goods.lot.MaterialUnit;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import com.jitrace.app.sync.readmodel.CountedStock;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -72,7 +72,7 @@ public class WhereUsedFinder {
             byRef.forEach((ref, bits) -> {
                 for (int first = bits.nextSetBit(0); first >= 0; ) {
                     int end = bits.nextClearBit(first);
-                    all.add(new TraceOrigin.Stretch(ref, new Run.Span(first, end - 1)));
+                    all.add(new TraceOrigin.Stretch(ref, new ItemStateRun.Span(first, end - 1)));
                     first = bits.nextSetBit(end);
                 }
             });
@@ -120,7 +120,7 @@ public class WhereUsedFinder {
         }
         Items fresh = all.take(next);
         for (int depth = 1; depth < TraceSearch.DEPTH_MAX && !fresh.isEmpty(); depth++) {
-            if (all.count() > ImpactSummary.ITEMS_MAX) {
+            if (all.count() > FaultImpactSummary.ITEMS_MAX) {
                 return new Found(all, true);
             }
             fresh = all.take(above(fresh));
@@ -136,10 +136,10 @@ public class WhereUsedFinder {
     public record Spread(Map<String, List<TraceOrigin.Stretch>> byParty, boolean anySold) {}
 
     /** The origin's items, and those that now contain something of it. */
-    public Pieces affected(OrganisationId brand, TraceOrigin origin) {
+    public ItemSet affected(OrganisationId brand, TraceOrigin origin) {
         return withContainers(brand, origin).byRef.entrySet().stream()
-                .map(batch -> Pieces.of(batch.getKey(), batch.getValue()))
-                .reduce(Pieces.NONE, Pieces::or);
+                .map(batch -> ItemSet.of(batch.getKey(), batch.getValue()))
+                .reduce(ItemSet.NONE, ItemSet::or);
     }
 
     private Items withContainers(OrganisationId brand, TraceOrigin origin) {
@@ -157,7 +157,7 @@ public class WhereUsedFinder {
         Function<String, Items> itemsOf = party -> byParty.computeIfAbsent(party, first -> new Items());
         Items sold = new Items();
         all.byRef.forEach((ref, bits) -> databases.inTransaction(brand, () -> {
-            Run.Span span = new Run.Span(bits.nextSetBit(0), bits.length() - 1);
+            ItemStateRun.Span span = new ItemStateRun.Span(bits.nextSetBit(0), bits.length() - 1);
             partQueries
                     .fittings(ref, span)
                     .forEach(
@@ -208,7 +208,7 @@ public class WhereUsedFinder {
     }
 
     /** The numbers of these items by state and holder, as far as this organisation may see them. */
-    ImpactSummary reach(OrganisationId self, TraceOrigin origin) {
+    FaultImpactSummary reach(OrganisationId self, TraceOrigin origin) {
         Found found = of(self, origin);
         return databases.inTransaction(self, () -> {
             Map<String, Long> byStatus = new TreeMap<>();
@@ -235,7 +235,7 @@ public class WhereUsedFinder {
                 });
             });
             long items = found.items().count();
-            return new ImpactSummary(
+            return new FaultImpactSummary(
                     origin.count(),
                     items,
                     items - byStatus.getOrDefault(ItemState.CONSUMED, 0L),

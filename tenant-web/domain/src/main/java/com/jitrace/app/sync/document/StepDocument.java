@@ -17,7 +17,7 @@ public record StepDocument(String step, Map<String, String> values) {
     }
 
     public CanonicalJson json() {
-        return CanonicalJson.EMPTY.with("step", step).with("values", StoredValues.json(values));
+        return CanonicalJson.EMPTY.with("step", step).with("values", CanonicalValueJson.json(values));
     }
 
     /** Empty for an opening of anything else. */
@@ -28,7 +28,7 @@ public record StepDocument(String step, Map<String, String> values) {
     /** Empty for any other document. */
     public static Optional<StepDocument> of(CanonicalJson json) {
         return json.get("values").orElse(null) instanceof CanonicalJson values
-                ? json.optionalText("step").map(step -> new StepDocument(step, StoredValues.read(values)))
+                ? json.optionalText("step").map(step -> new StepDocument(step, CanonicalValueJson.read(values)))
                 : Optional.empty();
     }
 }

@@ -7,9 +7,9 @@ import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.readmodel.CursorRepository;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -152,8 +152,8 @@ public class JourneyCache {
                 pages.asMap()
                         .computeIfPresent(
                                 key,
-                                (same, page) ->
-                                        page.without(List.of(new Run.Span(items.firstIndex(), items.lastIndex()))));
+                                (same, page) -> page.without(
+                                        List.of(new ItemStateRun.Span(items.firstIndex(), items.lastIndex()))));
             } else {
                 pages.invalidate(key);
             }

@@ -3,9 +3,9 @@ package com.jitrace.app.sync.journey;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -30,16 +30,16 @@ record JourneyPage(int first, List<ItemEvent> shared, BitSet apart, Map<List<Ite
 
     /** If it has too many steps, all its items are apart. */
     static JourneyPage read(ItemEventRepository rows, String ref, int number) {
-        Run.Span items = new Run.Span(number * ITEMS, (number + 1) * ITEMS - 1);
+        ItemStateRun.Span items = new ItemStateRun.Span(number * ITEMS, (number + 1) * ITEMS - 1);
         List<ItemEvent> shared = rows.longSteps(ref, items, SHARED_STEPS_MAX);
-        List<Run.Span> apart = rows.shortSteps(ref, items, SHORT_STEPS_MAX);
+        List<ItemStateRun.Span> apart = rows.shortSteps(ref, items, SHORT_STEPS_MAX);
         boolean crowded = shared.size() == SHARED_STEPS_MAX || apart.size() == SHORT_STEPS_MAX;
         return new JourneyPage(items.first(), crowded ? List.of() : shared, new BitSet(), new ConcurrentHashMap<>())
                 .without(crowded ? List.of(items) : apart);
     }
 
     /** The same page, with these items apart. */
-    JourneyPage without(List<Run.Span> items) {
+    JourneyPage without(List<ItemStateRun.Span> items) {
         BitSet more = (BitSet) apart.clone();
         items.forEach(span -> more.set(
                 Math.clamp((long) span.first() - first, 0, ITEMS), Math.clamp(span.last() + 1L - first, 0, ITEMS)));

@@ -44,7 +44,7 @@ public class CertifiedDecisionQueries {
         List<OpenDecision> others = new ArrayList<>();
         int next = 0;
         for (OpenDecision decision : open) {
-            List<Statement> statements = StatementText.read(decision.statements());
+            List<Statement> statements = StatementCodec.read(decision.statements());
             int end = next + statements.size();
             if (decision.partyId().equals(batch.author())
                     && end <= batch.statements().size()

@@ -1,6 +1,6 @@
 package com.jitrace.app.sync.outbox;
 
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -107,7 +107,7 @@ public class HeldDecisionService {
     }
 
     /** Adds a change of the key in place of a held one; empty while another is on its way, which has the same number. */
-    public Optional<Long> addKeyChange(SignedIn by, OwnKeyChange change) {
+    public Optional<Long> addKeyChange(SignedInUser by, OwnKeyChange change) {
         if (outboxRepository.hasOpenOfSubjects(KEY_CHANGES)) {
             return Optional.empty();
         }

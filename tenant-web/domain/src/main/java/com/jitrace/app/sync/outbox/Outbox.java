@@ -3,7 +3,7 @@ package com.jitrace.app.sync.outbox;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
@@ -75,13 +75,13 @@ public class Outbox {
             OrganisationId organisation,
             String partyId,
             String subject,
-            SignedIn by,
+            SignedInUser by,
             List<? extends Statement> statements) {
         return store(organisation, rowOf(partyId, subject, by, statements), WaitLimits.USUAL);
     }
 
     /** What one party signs as one batch. */
-    public record Decision(String partyId, String subject, SignedIn by, List<Statement> statements) {}
+    public record Decision(String partyId, String subject, SignedInUser by, List<Statement> statements) {}
 
     /** The same for small decisions of one organisation's users, with one statement; returns their ids in their order. */
     public List<Long> addAll(List<Decision> decisions) {
@@ -94,11 +94,11 @@ public class Outbox {
     }
 
     /** The same for a frequent decision that holds before it is certified, so that nobody waits for its block. */
-    public long addUnhurried(String partyId, String subject, SignedIn by, List<? extends Statement> statements) {
+    public long addUnhurried(String partyId, String subject, SignedInUser by, List<? extends Statement> statements) {
         return store(by.organisation(), rowOf(partyId, subject, by, statements), WaitLimits.UNHURRIED);
     }
 
-    private OutboxMessage rowOf(String partyId, String subject, SignedIn by, List<? extends Statement> statements) {
+    private OutboxMessage rowOf(String partyId, String subject, SignedInUser by, List<? extends Statement> statements) {
         if (user.origin().isRefusedAtStandstill()) {
             chainAvailability.mustBeOpen();
         }
@@ -152,7 +152,7 @@ public class Outbox {
         return row == null || batchId == null || row.state() != OutboxMessage.State.FINAL
                 ? Optional.empty()
                 : Optional.of(
-                        new Certified(batchId, row.firstEntry(), row.partyId(), StatementText.read(row.statements())));
+                        new Certified(batchId, row.firstEntry(), row.partyId(), StatementCodec.read(row.statements())));
     }
 
     /**

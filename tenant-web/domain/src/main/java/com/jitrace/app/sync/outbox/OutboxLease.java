@@ -1,6 +1,6 @@
 package com.jitrace.app.sync.outbox;
 
-import com.jitrace.app.organisation.background.Lease;
+import com.jitrace.app.organisation.background.WorkLease;
 import jakarta.persistence.AttributeOverride;
 import jakarta.persistence.Column;
 import jakarta.persistence.Embedded;
@@ -19,11 +19,11 @@ public class OutboxLease {
 
     @Embedded
     @AttributeOverride(name = "until", column = @Column(name = "lease_until"))
-    private Lease lease = new Lease();
+    private WorkLease lease = new WorkLease();
 
     protected OutboxLease() {}
 
-    Lease lease() {
+    WorkLease lease() {
         return lease;
     }
 }

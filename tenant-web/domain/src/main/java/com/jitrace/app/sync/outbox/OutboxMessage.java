@@ -58,7 +58,7 @@ public class OutboxMessage {
     OutboxMessage(String partyId, String subject, List<Statement> statements, String createdBy, long now) {
         this.partyId = partyId;
         this.subject = subject;
-        this.statements = StatementText.write(statements);
+        this.statements = StatementCodec.write(statements);
         this.state = State.WAITING;
         this.createdBy = createdBy;
         this.createdAt = now;

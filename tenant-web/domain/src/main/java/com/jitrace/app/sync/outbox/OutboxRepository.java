@@ -1,6 +1,6 @@
 package com.jitrace.app.sync.outbox;
 
-import com.jitrace.app.organisation.background.Lease;
+import com.jitrace.app.organisation.background.WorkLease;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.BatchItems;
@@ -89,7 +89,7 @@ public class OutboxRepository {
     /** A decision as it is stored. */
     record Unparsed(String partyId, String statements) {
         Outbox.OnTheWay parse() {
-            return new Outbox.OnTheWay(partyId, StatementText.read(statements));
+            return new Outbox.OnTheWay(partyId, StatementCodec.read(statements));
         }
     }
 
@@ -171,7 +171,7 @@ public class OutboxRepository {
                     return new Decision(
                             row.getLong("id"),
                             row.getString("party_id"),
-                            StatementText.read(text),
+                            StatementCodec.read(text),
                             text.length(),
                             row.getBoolean("only_sells"),
                             row.getString("subject"),
@@ -319,14 +319,14 @@ public class OutboxRepository {
     public Optional<Outbox.Refused> refused(long id) {
         return Optional.ofNullable(session.find(OutboxMessage.class, id))
                 .filter(row -> row.state() == OutboxMessage.State.REFUSED)
-                .map(row -> new Outbox.Refused(row.detail(), StatementText.read(row.statements())));
+                .map(row -> new Outbox.Refused(row.detail(), StatementCodec.read(row.statements())));
     }
 
     /** The statements of these decisions, by their id. */
     public Map<Long, List<Statement>> statements(List<Long> ids) {
         return session.findMultiple(OutboxMessage.class, ids).stream()
                 .filter(Objects::nonNull)
-                .collect(Collectors.toMap(OutboxMessage::id, row -> StatementText.read(row.statements())));
+                .collect(Collectors.toMap(OutboxMessage::id, row -> StatementCodec.read(row.statements())));
     }
 
     /** The packings that are not certified yet. */
@@ -334,7 +334,7 @@ public class OutboxRepository {
         return Sql.of("SELECT statements FROM outbox WHERE state IN ('WAITING', 'SUBMITTED') AND subject = 'pack'")
                 .texts(session)
                 .stream()
-                .flatMap(text -> StatementText.read(text).stream())
+                .flatMap(text -> StatementCodec.read(text).stream())
                 .filter(Pack.class::isInstance)
                 .map(Pack.class::cast)
                 .toList();
@@ -348,7 +348,7 @@ public class OutboxRepository {
                 rows.stream().map(OutboxMessage::columns).toList());
     }
 
-    Lease lockLease() {
+    WorkLease lockLease() {
         return RowLocks.lock(session, OutboxLease.class, OutboxLease.ONLY)
                 .orElseThrow()
                 .lease();
@@ -361,14 +361,14 @@ public class OutboxRepository {
     void hold(long id, List<Statement> unsigned, long now) {
         Sql.of(
                         "UPDATE outbox SET state = 'HELD', statements = ?, open_item = NULL, batch_id = NULL, signed_batch = NULL, not_after = 0, changed_at = ? WHERE id = ?",
-                        StatementText.write(unsigned),
+                        StatementCodec.write(unsigned),
                         now,
                         id)
                 .execute(session);
     }
 
     void setStatements(long id, List<Statement> signed) {
-        Sql.of("UPDATE outbox SET statements = ? WHERE id = ?", StatementText.write(signed), id)
+        Sql.of("UPDATE outbox SET statements = ? WHERE id = ?", StatementCodec.write(signed), id)
                 .execute(session);
     }
 
@@ -409,7 +409,7 @@ public class OutboxRepository {
                                 row.getLong("id"),
                                 row.getString("party_id"),
                                 row.getString("subject"),
-                                StatementText.read(row.getString("statements")),
+                                StatementCodec.read(row.getString("statements")),
                                 row.getString("created_by"),
                                 row.getLong("created_at")));
     }

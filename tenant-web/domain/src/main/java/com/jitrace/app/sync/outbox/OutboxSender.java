@@ -24,7 +24,7 @@ public class OutboxSender {
     private final BatchSubmitter batchSubmitter;
     private final BatchDeliveries deliveries;
     private final Clock clock;
-    private final SendLease turn;
+    private final OutboxSendLease turn;
     private final OutboxRepository outboxRepository;
 
     /** When the oldest statement of each organisation that is not final was accepted. */
@@ -44,7 +44,7 @@ public class OutboxSender {
         this.batchSubmitter = batchSubmitter;
         this.deliveries = deliveries;
         this.clock = clock;
-        this.turn = new SendLease(outboxRepository, databases, node, clock);
+        this.turn = new OutboxSendLease(outboxRepository, databases, node, clock);
         this.outboxRepository = outboxRepository;
     }
 

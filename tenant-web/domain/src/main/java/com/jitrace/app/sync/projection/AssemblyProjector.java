@@ -1,10 +1,10 @@
 package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.PartUse;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.StockEvent;
 import com.jitrace.chain.entry.Assemble;
 import com.jitrace.chain.entry.BatchItems;
@@ -46,7 +46,7 @@ final class AssemblyProjector {
         String ref = building.item().batch();
         int index = building.item().index();
         boolean told = sees(ref, readModelQueries.state(ref, index));
-        journal.items(step, "", ref, List.of(new Run.Span(index, index)), UnaryOperator.identity());
+        journal.items(step, "", ref, List.of(new ItemStateRun.Span(index, index)), UnaryOperator.identity());
         boolean in = building instanceof Assemble;
         UnaryOperator<ItemState> after = state -> in
                 ? state.withStatus(ItemState.CONSUMED)
@@ -59,9 +59,9 @@ final class AssemblyProjector {
         PartUse.Deed deed =
                 new PartUse.Deed(journal.line().leaf(), author, journal.line().time(), step.region());
         for (BatchItems items : building.parts().items()) {
-            List<Run.Span> spans = Run.Span.of(items);
-            for (Run.Span all : spans) {
-                for (Run.Span parts : told ? List.of(all) : seen(items.batch(), all)) {
+            List<ItemStateRun.Span> spans = ItemStateRun.Span.of(items);
+            for (ItemStateRun.Span all : spans) {
+                for (ItemStateRun.Span parts : told ? List.of(all) : seen(items.batch(), all)) {
                     if (in) {
                         projectionRepository.insert(PartUse.in(items.batch(), parts, ref, index, deed));
                     } else {
@@ -71,7 +71,7 @@ final class AssemblyProjector {
             }
             journal.items(step, "", items.batch(), spans, after);
         }
-        StockWriter stock = new StockWriter(projectionRepository, genealogy, slice, journal);
+        StockProjector stock = new StockProjector(projectionRepository, genealogy, slice, journal);
         String name = building.item().toString();
         for (Building.Quantity some : building.parts().stock()) {
             StockEvent.Flow flow =
@@ -88,10 +88,10 @@ final class AssemblyProjector {
     }
 
     /** The parts that this organisation may see although it may not see the item; neighbours in one span. */
-    private List<Run.Span> seen(String ref, Run.Span parts) {
-        List<Run.Span> left = List.of(parts);
-        for (Run run :
-                Run.within(readModelQueries.runs(ref, parts.first(), parts.last()), parts.first(), parts.last())) {
+    private List<ItemStateRun.Span> seen(String ref, ItemStateRun.Span parts) {
+        List<ItemStateRun.Span> left = List.of(parts);
+        for (ItemStateRun run : ItemStateRun.within(
+                readModelQueries.runs(ref, parts.first(), parts.last()), parts.first(), parts.last())) {
             if (!sees(ref, run.state())) {
                 left = left.stream()
                         .flatMap(span -> span.without(run.span()).stream())
@@ -101,12 +101,12 @@ final class AssemblyProjector {
         return left;
     }
 
-    private void takeOut(String ref, Run.Span parts, Building building, PartUse.Deed deed) {
+    private void takeOut(String ref, ItemStateRun.Span parts, Building building, PartUse.Deed deed) {
         String parentRef = building.item().batch();
         int parentIndex = building.item().index();
-        List<Run.Span> untold = List.of(parts);
+        List<ItemStateRun.Span> untold = List.of(parts);
         for (PartUse use : genealogy.inside(ref, parts, parentRef, parentIndex)) {
-            Run.Span gone = use.parts().and(parts).orElseThrow();
+            ItemStateRun.Span gone = use.parts().and(parts).orElseThrow();
             untold =
                     untold.stream().flatMap(span -> span.without(gone).stream()).toList();
             use.takeOut(gone, deed).forEach(projectionRepository::insert);

@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.sync.routing.BlockPart;
+import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.app.sync.routing.EntryPosition;
 import com.jitrace.chain.entry.Issue;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -47,7 +47,7 @@ public class BatchOwnerRepository {
     }
 
     /** Stores the owners of the batches that a block issues, in a transaction on the control database. */
-    void apply(BlockPart block) {
+    void apply(BlockEntrySlice block) {
         for (EntryPosition line : block.entries()) {
             if (line.statement() instanceof Issue issue) {
                 Party brand = session.find(Party.class, issue.brand());
@@ -58,11 +58,12 @@ public class BatchOwnerRepository {
         }
     }
 
-    ControlCursor cursor() {
-        return session.find(ControlCursor.class, ControlCursor.ONLY);
+    ControlProjectionCursor cursor() {
+        return session.find(ControlProjectionCursor.class, ControlProjectionCursor.ONLY);
     }
 
-    ControlCursor lockCursor() {
-        return RowLocks.lock(session, ControlCursor.class, ControlCursor.ONLY).orElseThrow();
+    ControlProjectionCursor lockCursor() {
+        return RowLocks.lock(session, ControlProjectionCursor.class, ControlProjectionCursor.ONLY)
+                .orElseThrow();
     }
 }

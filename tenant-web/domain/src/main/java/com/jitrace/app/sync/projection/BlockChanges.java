@@ -3,12 +3,12 @@ package com.jitrace.app.sync.projection;
 import com.jitrace.app.sync.readmodel.BatchQueries;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
+import com.jitrace.app.sync.readmodel.ItemRunBuffer;
+import com.jitrace.app.sync.readmodel.ItemRunTable;
+import com.jitrace.app.sync.readmodel.ItemRunTableRepository;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
-import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.RunTable;
-import com.jitrace.app.sync.readmodel.RunTableRepository;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.Dependent;
@@ -26,14 +26,14 @@ import java.util.stream.Collectors;
 final class BlockChanges {
     private final ReadModelQueries readModelQueries;
 
-    private final RunBuffer runs;
+    private final ItemRunBuffer runs;
 
     private final ProjectionRepository projectionRepository;
 
     private final BatchQueries batchQueries;
     private final ItemEventRepository itemEventRepository;
     private final UnitRepository unitRepository;
-    private final SumWriter sums;
+    private final GoodsSumProjector sums;
     private final List<ItemEvent> steps = new ArrayList<>();
     private final Map<String, Boolean> ownBatches = new HashMap<>();
     private final Map<String, Optional<RecallFlag>> unitRecalls = new HashMap<>();
@@ -47,24 +47,24 @@ final class BlockChanges {
             BatchQueries batchQueries,
             ItemEventRepository itemEventRepository,
             ReadModelQueries readModelQueries,
-            RunTableRepository runTableRepository,
+            ItemRunTableRepository itemRunTableRepository,
             UnitRepository unitRepository) {
         this.projectionRepository = projectionRepository;
-        this.sums = new SumWriter(projectionRepository, shipmentRepository, batchQueries);
+        this.sums = new GoodsSumProjector(projectionRepository, shipmentRepository, batchQueries);
         this.batchQueries = batchQueries;
         this.itemEventRepository = itemEventRepository;
         this.unitRepository = unitRepository;
 
         this.readModelQueries = readModelQueries;
 
-        this.runs = runTableRepository.buffer(RunTable.READ_MODEL);
+        this.runs = itemRunTableRepository.buffer(ItemRunTable.READ_MODEL);
     }
 
-    RunBuffer runs() {
+    ItemRunBuffer runs() {
         return runs;
     }
 
-    SumWriter sums() {
+    GoodsSumProjector sums() {
         return sums;
     }
 
@@ -144,7 +144,7 @@ final class BlockChanges {
         private final BatchQueries batchQueries;
         private final ItemEventRepository itemEventRepository;
         private final ReadModelQueries readModelQueries;
-        private final RunTableRepository runTableRepository;
+        private final ItemRunTableRepository itemRunTableRepository;
         private final UnitRepository unitRepository;
 
         @Inject
@@ -154,14 +154,14 @@ final class BlockChanges {
                 BatchQueries batchQueries,
                 ItemEventRepository itemEventRepository,
                 ReadModelQueries readModelQueries,
-                RunTableRepository runTableRepository,
+                ItemRunTableRepository itemRunTableRepository,
                 UnitRepository unitRepository) {
             this.projectionRepository = projectionRepository;
             this.shipmentRepository = shipmentRepository;
             this.batchQueries = batchQueries;
             this.itemEventRepository = itemEventRepository;
             this.readModelQueries = readModelQueries;
-            this.runTableRepository = runTableRepository;
+            this.itemRunTableRepository = itemRunTableRepository;
             this.unitRepository = unitRepository;
         }
 
@@ -172,7 +172,7 @@ final class BlockChanges {
                     batchQueries,
                     itemEventRepository,
                     readModelQueries,
-                    runTableRepository,
+                    itemRunTableRepository,
                     unitRepository);
         }
     }

@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.routing.BlockAudienceRepository;
-import com.jitrace.app.sync.routing.BlockPart;
+import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.chain.entry.Event;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -22,7 +22,7 @@ class BlockProjection {
 
     private final QueryCache cache;
     private final PartnershipRepository partnershipRepository;
-    private final BlockWriter.Factory blockWriterFactory;
+    private final BlockProjector.Factory blockWriterFactory;
 
     @Inject
     BlockProjection(
@@ -31,7 +31,7 @@ class BlockProjection {
             EventPublisher eventPublisher,
             QueryCache cache,
             PartnershipRepository partnershipRepository,
-            BlockWriter.Factory blockWriterFactory) {
+            BlockProjector.Factory blockWriterFactory) {
         this.cache = cache;
         this.readModelQueries = readModelQueries;
         this.outbox = outbox;
@@ -51,14 +51,14 @@ class BlockProjection {
         cache.invalidate();
     }
 
-    void apply(BlockAudienceRepository.Parties parties, List<BlockPart> blocks) {
+    void apply(BlockAudienceRepository.Parties parties, List<BlockEntrySlice> blocks) {
         // a brand may have thousands of partners, and events about goods do not ask for them
         boolean onlyGoods = blocks.stream()
                 .flatMap(block -> block.entries().stream())
                 .allMatch(line -> line.statement() instanceof Event);
         ChainVisibility slice = new ChainVisibility(
                 parties.own(), parties.brands(), onlyGoods ? Set.of() : partnershipRepository.ids());
-        for (BlockPart block : blocks) {
+        for (BlockEntrySlice block : blocks) {
             eventPublisher.publishBlock(
                     block.height(),
                     blockWriterFactory.create(readModelQueries, slice, block).write());

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationActivity;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.routing.BlockAudienceRepository;
-import com.jitrace.app.sync.routing.BlockPart;
+import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.app.sync.routing.BlockRouter;
 import com.jitrace.app.sync.routing.ParsedBlockCache;
 import com.jitrace.chain.gateway.Head;
@@ -79,13 +79,13 @@ class BlockRoutingService {
 
     /** Another web node may have routed these blocks already. */
     private Routed routeSome(long head) {
-        ControlCursor cursor = batchOwnerRepository.lockCursor();
+        ControlProjectionCursor cursor = batchOwnerRepository.lockCursor();
         long from = announced.orElse(cursor.routedHeight());
         boolean routedElsewhere = from < cursor.routedHeight();
         Set<String> receivers = new HashSet<>();
-        BlockLimit limit = new BlockLimit();
+        ProjectionBlockLimit limit = new ProjectionBlockLimit();
         while (cursor.routedHeight() < head && !limit.isReached()) {
-            BlockPart block = parsedBlockCache.at(cursor.routedHeight() + 1);
+            BlockEntrySlice block = parsedBlockCache.at(cursor.routedHeight() + 1);
             if (block.height() > cursor.height()) {
                 batchOwnerRepository.apply(block);
                 cursor.moveTo(block.height());

@@ -30,7 +30,7 @@ public class ChainIdentityGuard {
         NetworkState network = chain.network();
         boolean alone = network.validating() && network.validators().size() == 1;
         databases.inControlTransaction(() -> {
-            ControlCursor cursor = batchOwnerRepository.lockCursor();
+            ControlProjectionCursor cursor = batchOwnerRepository.lockCursor();
             String known = cursor.chainId().orElse(here);
             if (!known.equals(here)) {
                 throw new StartRefusedException(

@@ -1,6 +1,6 @@
 package com.jitrace.app.sync.projection;
 
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.routing.PackingList;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Ranges;
@@ -32,8 +32,8 @@ record PackingListProjector(BlockChanges rows) {
         Set<String> units = list.units().keySet();
         List<BatchItems> remembered = projectionRepository.itemsInUnits(units);
         rows.runs().preload(remembered);
-        remembered.forEach(
-                some -> rows.runs().change(some.batch(), Run.Span.of(some).getFirst(), state -> state.withUnit("")));
+        remembered.forEach(some ->
+                rows.runs().change(some.batch(), ItemStateRun.Span.of(some).getFirst(), state -> state.withUnit("")));
         projectionRepository.releaseUnitsInside(units);
     }
 }

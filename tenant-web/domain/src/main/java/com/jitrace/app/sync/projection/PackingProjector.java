@@ -2,8 +2,8 @@ package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Pack;
 import com.jitrace.chain.entry.Packing;
@@ -38,7 +38,7 @@ final class PackingProjector {
                 .withCustody(new ItemState.Custody(held.custodian(), held.addressee(), state.place()))
                 .withUnit(in ? unit.id() : "");
         for (BatchItems items : packing.contents().items()) {
-            journal.items(step, "", items.batch(), Run.Span.of(items), after);
+            journal.items(step, "", items.batch(), ItemStateRun.Span.of(items), after);
         }
         if (!packing.contents().units().isEmpty()) {
             writeUnits(packing, step, held);

@@ -8,13 +8,13 @@ import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.CertifiedParty;
 import com.jitrace.app.sync.readmodel.CertifiedProduct;
 import com.jitrace.app.sync.readmodel.CountedStock;
-import com.jitrace.app.sync.readmodel.GoodsGroup;
+import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.sync.readmodel.ItemQueries;
+import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.PartUse;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.RecallFlag;
-import com.jitrace.app.sync.readmodel.RunRepository;
 import com.jitrace.app.sync.readmodel.StockEvent;
 import com.jitrace.app.sync.readmodel.UnitEvent;
 import com.jitrace.app.sync.routing.PackingList;
@@ -57,10 +57,10 @@ public class ProjectionRepository {
             "rm_stock_event");
 
     private final Session session;
-    private final RunRepository runRepository;
+    private final ItemRunRepository runRepository;
 
     @Inject
-    ProjectionRepository(Session session, RunRepository runRepository) {
+    ProjectionRepository(Session session, ItemRunRepository runRepository) {
         this.session = session;
         this.runRepository = runRepository;
     }
@@ -221,7 +221,7 @@ public class ProjectionRepository {
                 " ON DUPLICATE KEY UPDATE items = items + VALUES(items), since = GREATEST(since, VALUES(since))");
     }
 
-    void deleteEmptyHoldings(List<GoodsGroup> groups) {
+    void deleteEmptyHoldings(List<GoodsSumKey> groups) {
         Sql.delete(
                 session,
                 "rm_holding",
@@ -238,7 +238,7 @@ public class ProjectionRepository {
                 " ON DUPLICATE KEY UPDATE items = items + VALUES(items)");
     }
 
-    private static String digest(Connection connection, RunRepository runs) throws SQLException {
+    private static String digest(Connection connection, ItemRunRepository runs) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             for (String table : TABLES) {

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.routing.BlockAudienceRepository;
-import com.jitrace.app.sync.routing.BlockPart;
+import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.app.sync.routing.ParsedBlockCache;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -28,7 +28,7 @@ class ReadModelFollower {
     }
 
     /** @param more whether further blocks may wait */
-    record Due(BlockAudienceRepository.Parties parties, List<BlockPart> blocks, boolean more) {}
+    record Due(BlockAudienceRepository.Parties parties, List<BlockEntrySlice> blocks, boolean more) {}
 
     private final ParsedBlockCache parsedBlockCache;
     private final Databases databases;
@@ -93,11 +93,11 @@ class ReadModelFollower {
     Due due(OrganisationId organisation, long after) {
 
         BlockAudienceRepository.Parties parties = blockAudienceRepository.parties(organisation);
-        List<BlockPart> parts = new ArrayList<>();
-        BlockLimit limit = new BlockLimit();
+        List<BlockEntrySlice> parts = new ArrayList<>();
+        ProjectionBlockLimit limit = new ProjectionBlockLimit();
         // another node may have routed blocks that this one does not have yet
         for (Map.Entry<Long, BitSet> block : blockAudienceRepository
-                .after(parties, after, BlockLimit.BLOCKS_MAX)
+                .after(parties, after, ProjectionBlockLimit.BLOCKS_MAX)
                 .headMap(parsedBlockCache.head().height(), true)
                 .entrySet()) {
             parts.add(blockAudienceRepository.part(parsedBlockCache.at(block.getKey()), block.getValue(), parties));

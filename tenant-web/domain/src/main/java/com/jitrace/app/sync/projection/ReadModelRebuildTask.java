@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.tenancy.SpareReadModels;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.routing.BlockAudienceRepository;
-import com.jitrace.app.sync.routing.BlockPart;
+import com.jitrace.app.sync.routing.BlockEntrySlice;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -42,7 +42,7 @@ class ReadModelRebuildTask implements ScheduledTask {
     private final DatabaseUpgrader databaseUpgrader;
     private final PartnershipRepository partnershipRepository;
     private final BatchOwnerRepository batchOwnerRepository;
-    private final BlockWriter.Factory blockWriterFactory;
+    private final BlockProjector.Factory blockWriterFactory;
     private final ProjectionRepository projectionRepository;
     private final ReadModelRebuildRepository readModelRebuildRepository;
     private final BlockAudienceRepository blockAudienceRepository;
@@ -56,7 +56,7 @@ class ReadModelRebuildTask implements ScheduledTask {
             DatabaseUpgrader databaseUpgrader,
             PartnershipRepository partnershipRepository,
             BatchOwnerRepository batchOwnerRepository,
-            BlockWriter.Factory blockWriterFactory,
+            BlockProjector.Factory blockWriterFactory,
             ProjectionRepository projectionRepository,
             ReadModelRebuildRepository readModelRebuildRepository,
             BlockAudienceRepository blockAudienceRepository) {
@@ -132,7 +132,7 @@ class ReadModelRebuildTask implements ScheduledTask {
                     due.parties().own(),
                     due.parties().brands(),
                     databases.readOnly(organisation, partnershipRepository::ids));
-            List<BlockPart> blocks = due.blocks().stream()
+            List<BlockEntrySlice> blocks = due.blocks().stream()
                     .filter(block -> block.height() <= last)
                     .toList();
             spare.inTransaction(() -> blocks.forEach(block ->

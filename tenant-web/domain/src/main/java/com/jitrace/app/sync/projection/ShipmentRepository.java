@@ -1,7 +1,7 @@
 package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.GoodsGroup;
+import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.sync.readmodel.ItemQueries;
 import com.jitrace.app.sync.readmodel.TransitTime;
 import jakarta.enterprise.context.Dependent;
@@ -21,7 +21,7 @@ class ShipmentRepository {
         this.session = session;
     }
 
-    void open(GoodsGroup group, int items, long sentAt) {
+    void open(GoodsSumKey group, int items, long sentAt) {
         if (items == 0) {
             return;
         }
@@ -50,7 +50,7 @@ class ShipmentRepository {
      *
      * @param arrivedAt 0 when they did not arrive but were written off or taken back
      */
-    void close(GoodsGroup group, int items, long arrivedAt) {
+    void close(GoodsSumKey group, int items, long arrivedAt) {
         int left = items;
         for (OpenShipment one : oldestFirst(group)) {
             int taken = Math.min(left, one.items());
@@ -79,7 +79,7 @@ class ShipmentRepository {
         }
     }
 
-    private List<OpenShipment> oldestFirst(GoodsGroup group) {
+    private List<OpenShipment> oldestFirst(GoodsSumKey group) {
         return Sql.of(
                         "SELECT sent_at, open_items, usual_millis FROM rm_shipment WHERE ? AND ref = ? AND open_items > 0"
                                 + " ORDER BY sent_at",
@@ -93,7 +93,7 @@ class ShipmentRepository {
                                 new TransitTime(row.getLong("usual_millis"))));
     }
 
-    private static Sql route(GoodsGroup group) {
+    private static Sql route(GoodsSumKey group) {
         return Sql.of(
                 "custodian = ? AND addressee = ? AND place = ?", group.custodian(), group.addressee(), group.place());
     }

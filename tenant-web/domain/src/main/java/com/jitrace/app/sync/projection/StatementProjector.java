@@ -3,9 +3,9 @@ package com.jitrace.app.sync.projection;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.RecallFlag;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.UnitEvent;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.app.sync.routing.EntryPosition;
@@ -88,11 +88,11 @@ final class StatementProjector {
      * @param via the moved unit that contains the items, or "" when the entry names the items
      * @param spans ascending and disjoint
      */
-    void items(Step step, String via, String ref, List<Run.Span> spans, UnaryOperator<ItemState> after) {
+    void items(Step step, String via, String ref, List<ItemStateRun.Span> spans, UnaryOperator<ItemState> after) {
         boolean all = seesAll(step, ref);
         rows.runs().preload(ref, spans);
-        for (Run.Span span : spans) {
-            for (Run run : rows.runs().within(ref, span)) {
+        for (ItemStateRun.Span span : spans) {
+            for (ItemStateRun run : rows.runs().within(ref, span)) {
                 ItemState next = after.apply(run.state());
                 if (!run.state().unit().isEmpty() && next.unit().isEmpty()) {
                     copyRecallFromUnit(ref, run);
@@ -138,7 +138,7 @@ final class StatementProjector {
         return contents;
     }
 
-    private ItemEvent event(Step step, String via, String ref, Run run) {
+    private ItemEvent event(Step step, String via, String ref, ItemStateRun run) {
         Optional<Place> place = step.details().place();
         ItemEvent.Circumstances circumstances = new ItemEvent.Circumstances(
                 step.details().at().orElse(0L),
@@ -156,7 +156,7 @@ final class StatementProjector {
     }
 
     /** Items taken out of a recalled unit stay recalled. */
-    private void copyRecallFromUnit(String ref, Run run) {
+    private void copyRecallFromUnit(String ref, ItemStateRun run) {
         rows.recallOf(run.state().unit()).ifPresent(flag -> {
             RecallFlag.Target items = new RecallFlag.Target("items", ref, run.first(), run.last());
             rows.addCopy(flag.about(nextFlag(), items));

@@ -1,6 +1,6 @@
 package com.jitrace.app.sync.projection;
 
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.routing.EntryPosition;
 import com.jitrace.chain.entry.Statement;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ final class VisibleEntryCollector {
         to = party;
     }
 
-    void items(String ref, Run run) {
+    void items(String ref, ItemStateRun run) {
         concerned = true;
         items += run.last() - run.first() + 1L;
         if (ranges.size() < EntryCertified.RANGES_MAX) {

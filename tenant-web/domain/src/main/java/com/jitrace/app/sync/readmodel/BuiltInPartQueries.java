@@ -39,7 +39,7 @@ public class BuiltInPartQueries {
     }
 
     /** The pieces of each product that are in these items now; a product whose parts were all taken out has 0. */
-    public List<ProductInside> productsInside(String ref, Run.Span items) {
+    public List<ProductInside> productsInside(String ref, ItemStateRun.Span items) {
         return Sql.of("""
                 SELECT p.parent_index AS item, b.product_id AS product,
                   SUM(IF(p.out_leaf = 0, p.part_last - p.part_first + 1, 0)) AS pieces, MAX(p.in_time) AS last_built_in_at

@@ -115,7 +115,7 @@ public class GoodsSumQueries {
     }
 
     /** How long the way of these goods usually takes; 0 if that is not known. */
-    public long usualTransitMillis(GoodsGroup group) {
+    public long usualTransitMillis(GoodsSumKey group) {
         return Sql.of("SELECT MAX(usual_millis) FROM rm_holding WHERE ?", ItemQueries.condition(group))
                 .number(session);
     }

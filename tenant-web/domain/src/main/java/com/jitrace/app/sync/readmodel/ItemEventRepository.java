@@ -34,19 +34,19 @@ public class ItemEventRepository {
     }
 
     private final Session session;
-    private final SimilarRowRepository similarRowRepository;
+    private final BulkInsertRepository bulkInsertRepository;
 
     @Inject
-    ItemEventRepository(Session session, SimilarRowRepository similarRowRepository) {
+    ItemEventRepository(Session session, BulkInsertRepository bulkInsertRepository) {
         this.session = session;
-        this.similarRowRepository = similarRowRepository;
+        this.bulkInsertRepository = bulkInsertRepository;
     }
 
     public void insert(List<ItemEvent> events) {
-        SimilarRows rows = new SimilarRows();
+        BulkInsertRows rows = new BulkInsertRows();
         events.forEach(event ->
                 rows.add(commonValues(event), List.of(event.part(), event.first(), event.last(), level(event))));
-        similarRowRepository.insert(
+        bulkInsertRepository.insert(
                 "INSERT INTO rm_event (leaf_index, ref, " + DETAILS + ", part, first_index, last_index, span_level)",
                 rows,
                 "");
@@ -54,23 +54,23 @@ public class ItemEventRepository {
 
     /** The steps of one item, oldest first. Each level of length is one range of the index, so the steps of other items are hardly read. */
     List<ItemEvent> of(String ref, int index, int rowsMax) {
-        return overlapping(ref, new Run.Span(index, index), 0, rowsMax);
+        return overlapping(ref, new ItemStateRun.Span(index, index), 0, rowsMax);
     }
 
     /** The long steps that concern any of these items, oldest first. */
-    public List<ItemEvent> longSteps(String ref, Run.Span items, int rowsMax) {
+    public List<ItemEvent> longSteps(String ref, ItemStateRun.Span items, int rowsMax) {
         return overlapping(ref, items, LONG_LEVEL_MIN, rowsMax);
     }
 
     /** The items of the short steps in or just before this span. */
-    public List<Run.Span> shortSteps(String ref, Run.Span items, int rowsMax) {
+    public List<ItemStateRun.Span> shortSteps(String ref, ItemStateRun.Span items, int rowsMax) {
         return Sql.of(
                         "SELECT first_index, last_index FROM rm_event FORCE INDEX (rm_event_span) WHERE ref = ? AND span_level IN (0, 1) AND first_index BETWEEN ? AND ? LIMIT ?",
                         ref,
                         items.first() - SHORT_ITEMS_MAX,
                         items.last(),
                         rowsMax)
-                .list(session, row -> new Run.Span(row.getInt("first_index"), row.getInt("last_index")));
+                .list(session, row -> new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index")));
     }
 
     /** The items of the steps after a log index, in its order. */
@@ -82,7 +82,7 @@ public class ItemEventRepository {
                 .list(session, MovedItems.class);
     }
 
-    private List<ItemEvent> overlapping(String ref, Run.Span items, int levelMin, int rowsMax) {
+    private List<ItemEvent> overlapping(String ref, ItemStateRun.Span items, int levelMin, int rowsMax) {
         List<Sql> levels = IntStream.rangeClosed(levelMin, LEVEL_MAX)
                 .mapToObj(level -> Sql.of(
                         "span_level = ? AND first_index BETWEEN ? AND ?",
@@ -101,7 +101,7 @@ public class ItemEventRepository {
     }
 
     /** The steps up to a log index that may concern these ascending spans, oldest first. */
-    public List<ItemEvent> near(String ref, List<Run.Span> spans, long leafMax) {
+    public List<ItemEvent> near(String ref, List<ItemStateRun.Span> spans, long leafMax) {
         List<Sql> ranges = new ArrayList<>();
         for (int level = 0; level <= LEVEL_MAX; level++) {
             int reach = (1 << (BITS_PER_LEVEL * level)) - 1;

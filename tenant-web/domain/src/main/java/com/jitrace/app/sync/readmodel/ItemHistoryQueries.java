@@ -58,7 +58,7 @@ public class ItemHistoryQueries {
     }
 
     /** @param bounds the start of each period and the end of the last, in milliseconds since 1970 */
-    public List<MovedItems> movedBetween(List<Long> bounds) {
+    public List<MovedItemCounts> movedBetween(List<Long> bounds) {
         return Sql.of(
                         MOVED_ITEMS,
                         bounds,
@@ -66,7 +66,7 @@ public class ItemHistoryQueries {
                         bounds.getLast())
                 .list(
                         session,
-                        row -> new MovedItems(
+                        row -> new MovedItemCounts(
                                 row.getInt("period_number"),
                                 row.getString("kind"),
                                 row.getString("moved_subject"),

@@ -8,16 +8,16 @@ import java.util.List;
 /** The units in which the items {@code first} to {@code last} of a batch are packed, and those in which they were shipped. */
 @Dependent
 public class ItemPackingQueries {
-    private final RunRepository runRepository;
+    private final ItemRunRepository itemRunRepository;
 
     @Inject
-    ItemPackingQueries(RunRepository runRepository) {
-        this.runRepository = runRepository;
+    ItemPackingQueries(ItemRunRepository itemRunRepository) {
+        this.itemRunRepository = itemRunRepository;
     }
 
     /** The runs that are in a unit now. */
-    public List<Run> packedRuns(String ref, int first, int last) {
-        return runRepository.unmarkedWhere(packed(ref, first, last)).stream()
+    public List<ItemStateRun> packedRuns(String ref, int first, int last) {
+        return itemRunRepository.unmarkedWhere(packed(ref, first, last)).stream()
                 .map(ItemRun::run)
                 .toList();
     }

@@ -19,7 +19,7 @@ public class ItemQueries {
     }
 
     /** The condition for its row; for items that are not sold it finds their runs too. */
-    public static Sql condition(GoodsGroup group) {
+    public static Sql condition(GoodsSumKey group) {
         return Sql.of(
                 "ref = ? AND custodian = ? AND addressee = ? AND place = ? AND status = ?",
                 group.ref(),
@@ -29,9 +29,9 @@ public class ItemQueries {
                 group.status());
     }
 
-    public List<Run.Span> itemsInLot(String ref, String lotId) {
+    public List<ItemStateRun.Span> itemsInLot(String ref, String lotId) {
         return Sql.of("SELECT first_index, last_index FROM rm_run WHERE ref = ? AND lot = ?", ref, lotId)
-                .list(session, row -> new Run.Span(row.getInt("first_index"), row.getInt("last_index")));
+                .list(session, row -> new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index")));
     }
 
     public List<String> lotOf(String ref, int index) {
@@ -52,14 +52,14 @@ public class ItemQueries {
     }
 
     /** The runs that have some of these items and are on their way to these parties. */
-    public List<Run.Span> onTheWayTo(List<String> parties, String ref, Run.Span items) {
+    public List<ItemStateRun.Span> onTheWayTo(List<String> parties, String ref, ItemStateRun.Span items) {
         return Sql.of(
                         "SELECT first_index, last_index FROM rm_run WHERE ref = ? AND first_index <= ? AND last_index >= ? AND addressee IN (?)",
                         ref,
                         items.last(),
                         items.first(),
                         parties)
-                .list(session, row -> new Run.Span(row.getInt("first_index"), row.getInt("last_index")));
+                .list(session, row -> new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index")));
     }
 
     /** The number of items of the lot whose id is in this column, or NULL. */
@@ -86,6 +86,6 @@ public class ItemQueries {
     private static Sql itemsOfRow(boolean withSold) {
         return withSold
                 ? Sql.of("last_index - first_index + 1")
-                : Sql.of("IF(status = 'released', ?, NULL)", RunRepository.UNMARKED_ITEMS);
+                : Sql.of("IF(status = 'released', ?, NULL)", ItemRunRepository.UNMARKED_ITEMS);
     }
 }

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A run with its batch. */
-public record ItemRun(String ref, Run run) {
+public record ItemRun(String ref, ItemStateRun run) {
     /** The export writes this table by runs, not by rows. */
     public static final String TABLE = "rm_run";
 
@@ -37,7 +37,7 @@ public record ItemRun(String ref, Run run) {
 
         public void add(ItemRun next) {
             if (open != null && open.ref.equals(next.ref) && open.run.isContinuedBy(next.run)) {
-                open = new ItemRun(next.ref, new Run(open.run.first(), next.run.last(), next.run.state()));
+                open = new ItemRun(next.ref, new ItemStateRun(open.run.first(), next.run.last(), next.run.state()));
             } else {
                 finish();
                 open = next;

@@ -27,27 +27,27 @@ public class JourneyGrouper {
      * @param run the items, with the present state of the first
      * @param events oldest first
      */
-    public record SharedJourney(Run run, List<ItemEvent> events) {}
+    public record SharedJourney(ItemStateRun run, List<ItemEvent> events) {}
 
     private final ItemEventRepository itemEventRepository;
     private final ItemHistoryQueries itemHistoryQueries;
-    private final RunTableRepository runTableRepository;
+    private final ItemRunTableRepository itemRunTableRepository;
 
     @Inject
     JourneyGrouper(
             ItemEventRepository itemEventRepository,
             ItemHistoryQueries itemHistoryQueries,
-            RunTableRepository runTableRepository) {
+            ItemRunTableRepository itemRunTableRepository) {
         this.itemEventRepository = itemEventRepository;
         this.itemHistoryQueries = itemHistoryQueries;
-        this.runTableRepository = runTableRepository;
+        this.itemRunTableRepository = itemRunTableRepository;
     }
 
     /**
      * @param spans ascending and disjoint
      * @param cuts further indices at which a group must begin
      */
-    public List<SharedJourney> of(String ref, List<Run.Span> spans, Set<Integer> cuts) {
+    public List<SharedJourney> of(String ref, List<ItemStateRun.Span> spans, Set<Integer> cuts) {
         return read(ref, spans, cuts, Long.MAX_VALUE);
     }
 
@@ -56,7 +56,7 @@ public class JourneyGrouper {
         long lastCorrection = itemHistoryQueries.lastCorrection(step);
         return read(
                         step.ref(),
-                        List.of(new Run.Span(step.first(), step.last())),
+                        List.of(new ItemStateRun.Span(step.first(), step.last())),
                         cuts,
                         Math.max(step.leafIndex(), lastCorrection))
                 .stream()
@@ -68,11 +68,11 @@ public class JourneyGrouper {
     public Map<ItemEvent.Id, List<SharedJourney>> upTo(List<ItemEvent> steps, Set<Integer> cuts) {
         BitSet items = new BitSet();
         steps.forEach(step -> items.set(step.first(), step.last() + 1));
-        List<Run.Span> spans = new ArrayList<>();
+        List<ItemStateRun.Span> spans = new ArrayList<>();
         for (int first = items.nextSetBit(0);
                 first >= 0;
                 first = items.nextSetBit(spans.getLast().last() + 1)) {
-            spans.add(new Run.Span(first, items.nextClearBit(first) - 1));
+            spans.add(new ItemStateRun.Span(first, items.nextClearBit(first) - 1));
         }
         NavigableMap<Integer, SharedJourney> journeys = new TreeMap<>();
         of(steps.getFirst().ref(), spans, cuts)
@@ -97,16 +97,17 @@ public class JourneyGrouper {
                         && journey.events().getLast().id().equals(step.id()));
     }
 
-    private List<SharedJourney> read(String ref, List<Run.Span> spans, Set<Integer> cuts, long leafMax) {
+    private List<SharedJourney> read(String ref, List<ItemStateRun.Span> spans, Set<Integer> cuts, long leafMax) {
         List<SharedJourney> all = new ArrayList<>();
         for (int from = 0; from < spans.size(); from += SPANS_PER_QUERY_MAX) {
-            List<Run.Span> some = spans.subList(from, Math.min(spans.size(), from + SPANS_PER_QUERY_MAX));
+            List<ItemStateRun.Span> some = spans.subList(from, Math.min(spans.size(), from + SPANS_PER_QUERY_MAX));
             all.addAll(divide(ref, some, cuts, itemEventRepository.near(ref, some, leafMax)));
         }
         return all;
     }
 
-    private List<SharedJourney> divide(String ref, List<Run.Span> spans, Set<Integer> cuts, List<ItemEvent> events) {
+    private List<SharedJourney> divide(
+            String ref, List<ItemStateRun.Span> spans, Set<Integer> cuts, List<ItemEvent> events) {
         NavigableSet<Integer> starts = new TreeSet<>(cuts);
         events.forEach(event -> starts.addAll(List.of(event.first(), event.last() + 1)));
         spans.forEach(span -> starts.addAll(List.of(span.first(), span.last() + 1)));
@@ -115,13 +116,13 @@ public class JourneyGrouper {
                 starts.subSet(span.first(), span.last() + 1).forEach(start -> journeys.put(start, new ArrayList<>())));
         events.forEach(event ->
                 journeys.subMap(event.first(), event.last() + 1).values().forEach(journey -> journey.add(event)));
-        NavigableMap<Integer, Run> runs = new TreeMap<>();
-        runTableRepository
+        NavigableMap<Integer, ItemStateRun> runs = new TreeMap<>();
+        itemRunTableRepository
                 .read(
-                        RunTable.READ_MODEL,
+                        ItemRunTable.READ_MODEL,
                         ref,
                         journeys.keySet().stream()
-                                .map(start -> new Run.Span(start, start))
+                                .map(start -> new ItemStateRun.Span(start, start))
                                 .toList())
                 .forEach(run -> runs.put(run.first(), run));
         List<SharedJourney> all = new ArrayList<>();
@@ -129,10 +130,11 @@ public class JourneyGrouper {
             ItemState state = Optional.ofNullable(runs.floorEntry(start))
                     .map(Map.Entry::getValue)
                     .filter(run -> run.last() >= start)
-                    .map(Run::state)
+                    .map(ItemStateRun::state)
                     .orElse(ItemState.UNTOLD);
             all.add(new SharedJourney(
-                    new Run(start, Objects.requireNonNull(starts.higher(start)) - 1, state), uncorrected(journey)));
+                    new ItemStateRun(start, Objects.requireNonNull(starts.higher(start)) - 1, state),
+                    uncorrected(journey)));
         });
         return all;
     }

@@ -46,7 +46,7 @@ public class MovementStepQueries {
     }
 
     /** The steps after a log index that can end a shipment of some of these items. */
-    public List<ItemEvent> endingShipments(String ref, Run.Span items, long afterLeaf) {
+    public List<ItemEvent> endingShipments(String ref, ItemStateRun.Span items, long afterLeaf) {
         return session.createQuery(
                         "from ItemEvent e where e.ref = :ref and e.firstIndex <= :last and e.lastIndex >= :first"
                                 + " and e.id.leafIndex > :leaf and e.act in ('receive', 'correct', 'cancel', 'destroy')",
@@ -59,7 +59,7 @@ public class MovementStepQueries {
     }
 
     /** The items of these parties' receipts since a time, if a receipt has some of the given items. */
-    public List<Run.Span> receivedBy(List<String> parties, String ref, Run.Span items, long since) {
+    public List<ItemStateRun.Span> receivedBy(List<String> parties, String ref, ItemStateRun.Span items, long since) {
         return Sql.of(
                         "SELECT first_index, last_index FROM rm_event WHERE ref = ? AND first_index <= ? AND last_index >= ?"
                                 + " AND act = 'receive' AND author IN (?) AND block_time >= ?",
@@ -68,7 +68,7 @@ public class MovementStepQueries {
                         items.first(),
                         parties,
                         since)
-                .list(session, row -> new Run.Span(row.getInt("first_index"), row.getInt("last_index")));
+                .list(session, row -> new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index")));
     }
 
     public List<Return> returnsCapturedAfter(Set<String> refs, long time) {
@@ -80,7 +80,7 @@ public class MovementStepQueries {
     }
 
     /** For each party that has had some of these items, the log index at which it first got one. */
-    public Map<String, Long> firstCustodyByParty(String ref, Run.Span items) {
+    public Map<String, Long> firstCustodyByParty(String ref, ItemStateRun.Span items) {
         return Sql.of(
                         "SELECT author, MIN(leaf_index) FROM rm_event WHERE ref = ? AND first_index <= ? AND last_index >= ?"
                                 + " AND act IN ('commission', 'release', 'receive') GROUP BY author",
@@ -91,7 +91,7 @@ public class MovementStepQueries {
     }
 
     /** The indices of those items that a buyer has registered and not given up. */
-    public List<Integer> ownedAmong(String ref, Run.Span items) {
+    public List<Integer> ownedAmong(String ref, ItemStateRun.Span items) {
         return Sql.of(
                         "SELECT first_index FROM rm_event WHERE ref = ? AND act IN ('claim', 'renounce', 'void') AND first_index BETWEEN ? AND ?"
                                 + " GROUP BY first_index HAVING SUM(act = 'claim') > SUM(act <> 'claim')",
@@ -128,7 +128,7 @@ public class MovementStepQueries {
     }
 
     /** The shipments of some of these items, newest first. */
-    public List<ItemEvent> shipmentsOf(String ref, Run.Span items) {
+    public List<ItemEvent> shipmentsOf(String ref, ItemStateRun.Span items) {
         return session.createQuery(
                         "from ItemEvent e where e.ref = :ref and e.act = 'ship' and e.firstIndex <= :last"
                                 + " and e.lastIndex >= :first order by e.id.leafIndex desc, e.id.part",

@@ -18,21 +18,21 @@ import org.hibernate.Session;
 public class PartQueries {
 
     private final Session session;
-    private final RunRepository runRepository;
+    private final ItemRunRepository itemRunRepository;
 
     @Inject
-    PartQueries(Session session, RunRepository runRepository) {
+    PartQueries(Session session, ItemRunRepository itemRunRepository) {
         this.session = session;
-        this.runRepository = runRepository;
+        this.itemRunRepository = itemRunRepository;
     }
 
     /** Every part that is or was in an item, in the order of the log; at most {@code rowsMax} rows. */
     public List<PartUse> partsOf(String ref, int index, int rowsMax) {
-        return partsOf(ref, new Run.Span(index, index), rowsMax);
+        return partsOf(ref, new ItemStateRun.Span(index, index), rowsMax);
     }
 
     /** The same for a range of items, item by item. */
-    public List<PartUse> partsOf(String ref, Run.Span items, int rowsMax) {
+    public List<PartUse> partsOf(String ref, ItemStateRun.Span items, int rowsMax) {
         return session.createQuery(
                         "from PartUse p where p.parentRef = :ref and p.parentIndex between :first and :last"
                                 + " order by p.parentIndex, p.id.leafIndex, p.id.partRef, p.id.partFirst",
@@ -48,7 +48,7 @@ public class PartQueries {
      * Every item into which the parts are or were built, in the order of the parts' indices; at most {@code rowsMax} rows. A part is in one item at
      * a time. So, of the rows that begin before the first part, only those already taken out and the last one still inside can contain it.
      */
-    public List<PartUse> usesOf(String ref, Run.Span parts, int rowsMax) {
+    public List<PartUse> usesOf(String ref, ItemStateRun.Span parts, int rowsMax) {
         List<PartUse> uses = new ArrayList<>(session.createQuery(
                         "from PartUse p where p.id.partRef = :ref and p.outLeaf > 0 and p.id.partFirst < :first"
                                 + " and p.partLast >= :first order by p.id.partFirst, p.id.leafIndex",
@@ -115,7 +115,7 @@ public class PartQueries {
     /** Parts first…last that are in some item, and the party that built them in. */
     public record Fitting(int first, int last, String party) {}
 
-    public List<CodedContent> codedContents(String ref, Run.Span items) {
+    public List<CodedContent> codedContents(String ref, ItemStateRun.Span items) {
         return Sql.of(
                         "SELECT parent_index, part_ref, part_first, part_last FROM rm_part WHERE parent_ref = ? AND parent_index BETWEEN ? AND ? AND out_leaf = 0",
                         ref,
@@ -130,7 +130,7 @@ public class PartQueries {
                                 row.getInt("part_last")));
     }
 
-    public List<CountedContent> countedContents(String ref, Run.Span items) {
+    public List<CountedContent> countedContents(String ref, ItemStateRun.Span items) {
         return Sql.of(
                         "SELECT CAST(SUBSTRING(s.holder, 7) AS SIGNED) AS item, l.product_id, s.lot FROM rm_stock s JOIN rm_lot l ON l.id = s.lot"
                                 + " WHERE s.holder LIKE ? AND CAST(SUBSTRING(s.holder, 7) AS SIGNED) BETWEEN ? AND ?",
@@ -144,7 +144,7 @@ public class PartQueries {
     }
 
     /** Those that overlap these parts. */
-    public List<Fitting> fittings(String ref, Run.Span parts) {
+    public List<Fitting> fittings(String ref, ItemStateRun.Span parts) {
         return Sql.of(
                         "SELECT part_first, part_last, in_author FROM rm_part WHERE part_ref = ? AND out_leaf = 0 AND part_first <= ? AND part_last >= ?",
                         ref,
@@ -177,7 +177,7 @@ public class PartQueries {
             """;
 
     /** The indices of a batch's parts that were taken out of a sold item, as far as they are near these. */
-    public BitSet used(String ref, Run.Span parts) {
+    public BitSet used(String ref, ItemStateRun.Span parts) {
         BitSet used = new BitSet();
         Sql.of(
                         "SELECT u.part_first, u.part_last " + USED_PARTS
@@ -185,7 +185,7 @@ public class PartQueries {
                         ref,
                         parts.last(),
                         parts.first())
-                .list(session, row -> new Run.Span(row.getInt("part_first"), row.getInt("part_last")))
+                .list(session, row -> new ItemStateRun.Span(row.getInt("part_first"), row.getInt("part_last")))
                 .forEach(span -> used.set(span.first(), span.last() + 1));
         return used;
     }
@@ -197,7 +197,7 @@ public class PartQueries {
      * Counted pieces that were built into neighbouring items, in the order of the log; considers the first 1,000 items and returns at most {@code
      * rowsMax} rows.
      */
-    public List<StockEvent> countedInto(String ref, Run.Span items, int rowsMax) {
+    public List<StockEvent> countedInto(String ref, ItemStateRun.Span items, int rowsMax) {
         List<String> names = IntStream.rangeClosed(items.first(), items.last())
                 .limit(COUNTED_ITEMS_MAX)
                 .mapToObj(index -> ref + "/" + index)
@@ -210,7 +210,7 @@ public class PartQueries {
     }
 
     /** Parts of a batch that are in an item at present. */
-    public List<PartUse> inside(String ref, Run.Span parts, String parentRef, int parentIndex) {
+    public List<PartUse> inside(String ref, ItemStateRun.Span parts, String parentRef, int parentIndex) {
         return session.createQuery(
                         "from PartUse p where p.parentRef = :parent and p.parentIndex = :index and p.id.partRef = :ref"
                                 + " and p.outLeaf = 0 and p.id.partFirst <= :last and p.partLast >= :first"
@@ -225,7 +225,7 @@ public class PartQueries {
     }
 
     public List<ItemRun> itemsOf(String lot) {
-        return runRepository.where(Sql.of("r.lot = ?", lot));
+        return itemRunRepository.where(Sql.of("r.lot = ?", lot));
     }
 
     public Optional<CertifiedLot> lot(String id) {
@@ -298,12 +298,12 @@ public class PartQueries {
                 bit);
     }
 
-    public List<Run.Span> partsFromBatch(String itemRef, int index, String ref) {
+    public List<ItemStateRun.Span> partsFromBatch(String itemRef, int index, String ref) {
         return Sql.of(
                         "SELECT part_first, part_last FROM rm_part WHERE parent_ref = ? AND parent_index = ? AND part_ref = ? AND out_leaf = 0",
                         itemRef,
                         index,
                         ref)
-                .list(session, row -> new Run.Span(row.getInt("part_first"), row.getInt("part_last")));
+                .list(session, row -> new ItemStateRun.Span(row.getInt("part_first"), row.getInt("part_last")));
     }
 }

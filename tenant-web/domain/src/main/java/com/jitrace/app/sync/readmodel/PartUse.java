@@ -61,13 +61,13 @@ public class PartUse {
         this.outRegion = out.region();
     }
 
-    public static PartUse in(String ref, Run.Span parts, String parentRef, int parentIndex, Deed in) {
+    public static PartUse in(String ref, ItemStateRun.Span parts, String parentRef, int parentIndex, Deed in) {
         return new PartUse(
                 new Id(in.leaf(), ref, parts.first()), parts.last(), parentRef, parentIndex, in, Deed.UNTOLD);
     }
 
     /** Parts that came out of an item, when this organisation could not see the entry that put them in. */
-    public static PartUse out(String ref, Run.Span parts, String parentRef, int parentIndex, Deed out) {
+    public static PartUse out(String ref, ItemStateRun.Span parts, String parentRef, int parentIndex, Deed out) {
         return new PartUse(
                 new Id(out.leaf(), ref, parts.first()), parts.last(), parentRef, parentIndex, Deed.UNTOLD, out);
     }
@@ -77,11 +77,11 @@ public class PartUse {
      *
      * @param gone within this row's parts
      */
-    public List<PartUse> takeOut(Run.Span gone, Deed out) {
+    public List<PartUse> takeOut(ItemStateRun.Span gone, Deed out) {
         List<PartUse> more = new ArrayList<>(2);
-        Run.Span all = parts();
+        ItemStateRun.Span all = parts();
         if (gone.last() < all.last()) {
-            more.add(piece(new Run.Span(gone.last() + 1, all.last()), Deed.UNTOLD));
+            more.add(piece(new ItemStateRun.Span(gone.last() + 1, all.last()), Deed.UNTOLD));
         }
         if (gone.first() == all.first()) {
             partLast = gone.last();
@@ -96,7 +96,7 @@ public class PartUse {
         return more;
     }
 
-    private PartUse piece(Run.Span span, Deed out) {
+    private PartUse piece(ItemStateRun.Span span, Deed out) {
         return new PartUse(
                 new Id(id.leafIndex(), id.partRef(), span.first()), span.last(), parentRef, parentIndex, in(), out);
     }
@@ -106,8 +106,8 @@ public class PartUse {
         return id.partRef();
     }
 
-    public Run.Span parts() {
-        return new Run.Span(id.partFirst(), partLast);
+    public ItemStateRun.Span parts() {
+        return new ItemStateRun.Span(id.partFirst(), partLast);
     }
 
     public int count() {

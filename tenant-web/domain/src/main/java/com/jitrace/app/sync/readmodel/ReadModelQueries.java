@@ -34,24 +34,24 @@ public class ReadModelQueries {
     private final Session session;
     private final KeyRepository keyRepository;
     private final ItemEventRepository itemEventRepository;
-    private final RunRepository runRepository;
+    private final ItemRunRepository itemRunRepository;
     private final UnitRepository unitRepository;
-    private final RunTableRepository runTableRepository;
+    private final ItemRunTableRepository itemRunTableRepository;
 
     @Inject
     ReadModelQueries(
             Session session,
             KeyRepository keyRepository,
             ItemEventRepository itemEventRepository,
-            RunRepository runRepository,
+            ItemRunRepository itemRunRepository,
             UnitRepository unitRepository,
-            RunTableRepository runTableRepository) {
+            ItemRunTableRepository itemRunTableRepository) {
         this.session = session;
         this.keyRepository = keyRepository;
         this.itemEventRepository = itemEventRepository;
-        this.runRepository = runRepository;
+        this.itemRunRepository = itemRunRepository;
         this.unitRepository = unitRepository;
-        this.runTableRepository = runTableRepository;
+        this.itemRunTableRepository = itemRunTableRepository;
     }
 
     public ReadModelCursor cursor() {
@@ -159,8 +159,10 @@ public class ReadModelQueries {
     }
 
     /** The runs of a batch that overlap first…last, ascending. */
-    public List<Run> runs(String ref, int first, int last) {
-        return runTableRepository.read(RunTable.READ_MODEL, ref, List.of(new Run.Span(first, last))).stream()
+    public List<ItemStateRun> runs(String ref, int first, int last) {
+        return itemRunTableRepository
+                .read(ItemRunTable.READ_MODEL, ref, List.of(new ItemStateRun.Span(first, last)))
+                .stream()
                 .filter(run -> run.last() >= first && run.first() <= last)
                 .toList();
     }
@@ -178,17 +180,17 @@ public class ReadModelQueries {
                 SELECT first_index, last_index, status, custodian, addressee, sold_bits FROM rm_run FORCE INDEX (PRIMARY)
                 WHERE ref = ? AND first_index BETWEEN ? AND ? AND ?""",
                 ref,
-                RunTableRepository.startUpTo(RunTable.READ_MODEL, ref, items.nextSetBit(0)),
+                ItemRunTableRepository.startUpTo(ItemRunTable.READ_MODEL, ref, items.nextSetBit(0)),
                 items.length() - 1,
                 PartQueries.mayOverlap("first_index", "last_index", items));
         query.stream(session, row -> {
             ItemState.Custody custody =
                     new ItemState.Custody(row.getString("custodian"), row.getString("addressee"), "");
-            Run whole = new Run(
+            ItemStateRun whole = new ItemStateRun(
                     row.getInt("first_index"),
                     row.getInt("last_index"),
                     new ItemState(row.getString("status"), custody, "", "", ""));
-            for (Run run : new StoredRun(ref, whole, row.getLong("sold_bits"), "").runs()) {
+            for (ItemStateRun run : new StoredItemRun(ref, whole, row.getLong("sold_bits"), "").runs()) {
                 standing.is(run.first(), run.last(), run.state().status(), custody.custodian(), custody.addressee());
             }
             return true;
@@ -196,7 +198,7 @@ public class ReadModelQueries {
     }
 
     /** Every run of a batch, ascending. */
-    public List<Run> runs(String ref) {
+    public List<ItemStateRun> runs(String ref) {
         return runs(ref, 0, Integer.MAX_VALUE);
     }
 
@@ -215,22 +217,25 @@ public class ReadModelQueries {
 
     /** Some of the runs on one side of these parties, by batch and index. */
     public List<ItemRun> held(List<String> parties, Side side, int offset, int rowsMax) {
-        return runRepository.unmarkedWhere(Sql.of(side.condition, parties), offset, rowsMax);
+        return itemRunRepository.unmarkedWhere(Sql.of(side.condition, parties), offset, rowsMax);
     }
 
     /** The first runs of released items that are not sold, built in or destroyed, wherever they are. */
     public List<ItemRun> unsold(int runsMax) {
-        return runRepository.unmarkedWhere(Sql.of("r.status = ?", ItemState.RELEASED), 0, runsMax);
+        return itemRunRepository.unmarkedWhere(Sql.of("r.status = ?", ItemState.RELEASED), 0, runsMax);
     }
 
     /** The runs of items of a production lot. */
     public List<ItemRun> madeIn(String lot) {
-        return runRepository.where(Sql.of("r.lot = ?", lot));
+        return itemRunRepository.where(Sql.of("r.lot = ?", lot));
     }
 
     /** The state of one item; {@link ItemState#UNTOLD} when this organisation has seen no entry about it. */
     public ItemState state(String ref, int index) {
-        return runs(ref, index, index).stream().findFirst().map(Run::state).orElse(ItemState.UNTOLD);
+        return runs(ref, index, index).stream()
+                .findFirst()
+                .map(ItemStateRun::state)
+                .orElse(ItemState.UNTOLD);
     }
 
     /** An item's state, and the cursor at which it has it. */
@@ -241,7 +246,7 @@ public class ReadModelQueries {
         return Sql.of(
                         "SELECT height, block_time, rights_height, ?"
                                 + " FROM rm_cursor LEFT JOIN rm_run ON ref = ? AND first_index = (SELECT MAX(b.first_index) FROM rm_run b WHERE b.ref = ? AND b.first_index <= ?) WHERE id = ?",
-                        RunTableRepository.columns(RunTable.READ_MODEL),
+                        ItemRunTableRepository.columns(ItemRunTable.READ_MODEL),
                         ref,
                         ref,
                         index,
@@ -251,7 +256,7 @@ public class ReadModelQueries {
                         row -> new StateAtCursor(
                                 row.getObject("last_index") == null || row.getInt("last_index") < index
                                         ? ItemState.UNTOLD
-                                        : RunTableRepository.storedRun(RunTable.READ_MODEL, row)
+                                        : ItemRunTableRepository.storedRun(ItemRunTable.READ_MODEL, row)
                                                 .stateOf(index),
                                 new ReadModelCursor(
                                         row.getLong("height"),
@@ -266,7 +271,7 @@ public class ReadModelQueries {
     }
 
     /** The entries that commissioned or released some of these items, in the order of their first item. */
-    public List<ItemEvent> makings(String ref, Run.Span items) {
+    public List<ItemEvent> makings(String ref, ItemStateRun.Span items) {
         return session.createQuery(
                         "from ItemEvent e where e.ref = :ref and e.act in ('commission', 'release')"
                                 + " and e.firstIndex <= :last and e.lastIndex >= :first"
@@ -279,7 +284,7 @@ public class ReadModelQueries {
     }
 
     /** Log indices of the entries in the journeys of these items. */
-    public List<Long> leavesOf(String ref, Run.Span items) {
+    public List<Long> leavesOf(String ref, ItemStateRun.Span items) {
         return session.createQuery(
                         "select distinct e.id.leafIndex from ItemEvent e where e.ref = :ref and e.firstIndex <= :last"
                                 + " and e.lastIndex >= :first order by e.id.leafIndex",
@@ -291,12 +296,12 @@ public class ReadModelQueries {
     }
 
     /** The items that one of these parties commissioned or shipped; the spans may overlap. */
-    public List<Run.Span> handled(String ref, Run.Span items, Set<String> parties) {
+    public List<ItemStateRun.Span> handled(String ref, ItemStateRun.Span items, Set<String> parties) {
         return session.createQuery(
                         "select distinct e.firstIndex, e.lastIndex from ItemEvent e where e.ref = :ref and e.act in"
                                 + " ('commission', 'ship') and e.author in (:parties) and e.firstIndex <= :last"
                                 + " and e.lastIndex >= :first",
-                        Run.Span.class)
+                        ItemStateRun.Span.class)
                 .setParameter("ref", ref)
                 .setParameterList("parties", parties)
                 .setParameter("first", items.first())
@@ -305,9 +310,9 @@ public class ReadModelQueries {
     }
 
     /** Whether a party holds, held or is the addressee of one of these items. */
-    public boolean concerns(String ref, Run.Span items, String party) {
+    public boolean concerns(String ref, ItemStateRun.Span items, String party) {
         return runs(ref, items.first(), items.last()).stream()
-                        .map(Run::state)
+                        .map(ItemStateRun::state)
                         .anyMatch(state -> state.custodian().equals(party)
                                 || state.addressee().equals(party))
                 || session.createQuery(
@@ -335,13 +340,14 @@ public class ReadModelQueries {
     }
 
     /** The items of a step's batch that entries have named since, up to an index of the log. A correction of the step does not restore these. */
-    public List<Run.Span> touchedSince(ItemEvent step, long beforeLeaf) {
-        Stream<Run.Span> moved = stepsAfter(step.ref(), step.leafIndex()).stream()
+    public List<ItemStateRun.Span> touchedSince(ItemEvent step, long beforeLeaf) {
+        Stream<ItemStateRun.Span> moved = stepsAfter(step.ref(), step.leafIndex()).stream()
                 .filter(other -> other.viaUnit().isEmpty() && other.leafIndex() < beforeLeaf)
-                .map(other -> new Run.Span(other.first(), other.last()));
-        Stream<Run.Span> recalled = itemRecalls(step.ref()).stream()
+                .map(other -> new ItemStateRun.Span(other.first(), other.last()));
+        Stream<ItemStateRun.Span> recalled = itemRecalls(step.ref()).stream()
                 .filter(flag -> Math.max(flag.leafIndex(), flag.liftedLeaf()) > step.leafIndex())
-                .map(flag -> new Run.Span(flag.target().first(), flag.target().last()));
+                .map(flag -> new ItemStateRun.Span(
+                        flag.target().first(), flag.target().last()));
         return Stream.concat(moved, recalled).toList();
     }
 

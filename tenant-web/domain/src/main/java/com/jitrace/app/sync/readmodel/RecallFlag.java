@@ -60,7 +60,7 @@ public class RecallFlag {
     }
 
     /** Whether it names the product, the lot, the batch or some of the items of this run. Recalls of a unit that contains them are not considered. */
-    public boolean concerns(String product, String ref, Run run) {
+    public boolean concerns(String product, String ref, ItemStateRun run) {
         return switch (scope) {
             case "product" -> target.equals(product);
             case "lot" -> target.equals(run.state().lot());

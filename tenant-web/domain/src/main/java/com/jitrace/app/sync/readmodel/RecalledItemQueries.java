@@ -19,18 +19,18 @@ public class RecalledItemQueries {
         }
     }
 
-    private final RunRepository runRepository;
+    private final ItemRunRepository itemRunRepository;
     private final UnitRepository unitRepository;
     private final Session session;
     private final ReadModelQueries readModelQueries;
 
     @Inject
     RecalledItemQueries(
-            RunRepository runRepository,
+            ItemRunRepository itemRunRepository,
             UnitRepository unitRepository,
             Session session,
             ReadModelQueries readModelQueries) {
-        this.runRepository = runRepository;
+        this.itemRunRepository = itemRunRepository;
         this.unitRepository = unitRepository;
         this.session = session;
         this.readModelQueries = readModelQueries;
@@ -53,7 +53,7 @@ public class RecalledItemQueries {
                 .list(session, row -> new Stretch(row.getString("ref"), row.getInt("first_index"), row.getInt("last")))
                 .forEach(range -> range.addTo(all));
         if (targets.containsKey("unit")) {
-            runRepository
+            itemRunRepository
                     .unmarkedWhere(Sql.of("r.ref IN (?) AND r.unit IN (?)", refs, units(targets)))
                     .forEach(row ->
                             new Stretch(row.ref(), row.run().first(), row.run().last()).addTo(all));

@@ -22,12 +22,12 @@ public class UnitRepository {
     private static final int IDS_PER_QUERY_MAX = 500;
 
     private final Session session;
-    private final RunRepository runRepository;
+    private final ItemRunRepository itemRunRepository;
 
     @Inject
-    UnitRepository(Session session, RunRepository runRepository) {
+    UnitRepository(Session session, ItemRunRepository itemRunRepository) {
         this.session = session;
-        this.runRepository = runRepository;
+        this.itemRunRepository = itemRunRepository;
     }
 
     public Optional<PackedUnit> find(String id) {
@@ -82,7 +82,7 @@ public class UnitRepository {
     }
 
     private List<ItemRun> directlyIn(List<String> ids) {
-        return runRepository.unmarkedWhere(Sql.of("r.unit IN (?)", ids));
+        return itemRunRepository.unmarkedWhere(Sql.of("r.unit IN (?)", ids));
     }
 
     private static <T> List<T> inPortions(List<String> ids, Function<List<String>, List<T>> query) {

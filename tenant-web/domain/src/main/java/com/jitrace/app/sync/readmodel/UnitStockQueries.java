@@ -71,7 +71,7 @@ public class UnitStockQueries {
                 cases.size(),
                 Sql.of(
                                 "SELECT ref, SUM(?) FROM rm_run WHERE unit IN (?) GROUP BY ref",
-                                RunRepository.UNMARKED_ITEMS,
+                                ItemRunRepository.UNMARKED_ITEMS,
                                 within)
                         .sums(session));
     }

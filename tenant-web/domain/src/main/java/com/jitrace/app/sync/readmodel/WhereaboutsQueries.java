@@ -64,6 +64,6 @@ public class WhereaboutsQueries {
         return Sql.of("""
                 JOIN rm_run r ON r.ref = %1$s AND r.first_index = (
                   SELECT f.first_index FROM rm_run f WHERE f.ref = %1$s AND f.first_index <= %2$s
-                  ORDER BY f.first_index DESC LIMIT 1) AND ?""".formatted(refColumn, indexColumn), RunRepository.isUnmarked(indexColumn));
+                  ORDER BY f.first_index DESC LIMIT 1) AND ?""".formatted(refColumn, indexColumn), ItemRunRepository.isUnmarked(indexColumn));
     }
 }

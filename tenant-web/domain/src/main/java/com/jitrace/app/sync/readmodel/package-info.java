@@ -13,7 +13,7 @@
  *       Adjacent runs are merged. Issuing ten million codes or shipping a pallet takes one row. {@code rm_event} has
  *       one row per entry and run.
  *   <li><strong>Sold items</strong>: stock and what was sold from it share a row of up to 64 items, in which bits mark
- *       the sold ones ({@code StoredRun}). A sale then changes one row and no index. Read runs with {@code RunRows};
+ *       the sold ones ({@code StoredItemRun}). A sale then changes one row and no index. Read runs with {@code RunRows};
  *       own SQL on {@code status} or {@code unit} must leave out the items that {@code sold_bits} marks.
  *   <li><strong>Visibility</strong>: an organisation's read model has only what it recorded, was sent or held, and
  *       everything about its own codes. An item's status is "unknown" until an entry about the item concerns the
@@ -30,8 +30,8 @@
  *   <li><strong>Parts</strong>: {@code rm_part} records which parts are built into which item, one row per run and
  *       entry.
  *   <li>Three threads apply new blocks, each for one organisation at a time, so that one organisation's large sale
- *       does not delay the others. {@code RunBuffer} reads a block's runs once, and each SQL statement writes many
- *       rows. {@code SimilarRows} sends the values that they share only once.
+ *       does not delay the others. {@code ItemRunBuffer} reads a block's runs once, and each SQL statement writes many
+ *       rows. {@code BulkInsertRows} sends the values that they share only once.
  *   <li>Each movement stores the items' previous state, so that a correction can restore it.
  *   <li>{@code ReadModelRebuildTask} projects into a spare database that has only the {@code rm_*} tables. It pauses
  *       the routing of blocks, and exchanges the tables with one {@code RENAME}.

@@ -149,7 +149,7 @@ public class BlockAudienceRepository {
     }
 
     /** These entries of a block, with the packing lists of the units that they ship to these parties. */
-    public BlockPart part(BlockPart whole, BitSet numbers, Parties parties) {
+    public BlockEntrySlice part(BlockEntrySlice whole, BitSet numbers, Parties parties) {
         List<EntryPosition> entries =
                 numbers.stream().mapToObj(whole.entries()::get).toList();
         Map<Long, PackingList> lists = new HashMap<>();
@@ -160,6 +160,6 @@ public class BlockAudienceRepository {
                 shippedUnitRepository.read(line.leaf()).ifPresent(list -> lists.put(line.leaf(), list));
             }
         }
-        return new BlockPart(whole.height(), whole.time(), entries, lists);
+        return new BlockEntrySlice(whole.height(), whole.time(), entries, lists);
     }
 }

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 /** Stores whom each entry of one block concerns. Blocks must be routed in their order, in a transaction on the control database. */
 public final class BlockRouter {
 
-    private final BlockPart block;
+    private final BlockEntrySlice block;
     private final RoutedSubjectRepository subjects;
     private final RoutedGoods goods;
     private final BlockAudienceRepository blockAudienceRepository;
@@ -46,7 +46,7 @@ public final class BlockRouter {
             BlockAudienceRepository blockAudienceRepository,
             RoutedGoods.Factory routedGoodsFactory,
             RoutedSubjectRepository.Factory routedSubjectRepositoryFactory,
-            BlockPart block) {
+            BlockEntrySlice block) {
         this.blockAudienceRepository = blockAudienceRepository;
 
         this.block = block;
@@ -161,7 +161,7 @@ public final class BlockRouter {
             this.routedSubjectRepositoryFactory = routedSubjectRepositoryFactory;
         }
 
-        public BlockRouter create(BlockPart block) {
+        public BlockRouter create(BlockEntrySlice block) {
             return new BlockRouter(blockAudienceRepository, routedGoodsFactory, routedSubjectRepositoryFactory, block);
         }
     }

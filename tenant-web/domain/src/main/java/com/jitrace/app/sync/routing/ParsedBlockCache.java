@@ -15,7 +15,7 @@ public class ParsedBlockCache {
     /** Of the blocks as they are stored; parsed, they take about as much. */
     private static final long BYTES_MAX = 8L << 20;
 
-    private record Parsed(BlockPart block, int bytes) {}
+    private record Parsed(BlockEntrySlice block, int bytes) {}
 
     private final ChainGateway chain;
     private final Cache<Long, Parsed> recent = Caffeine.newBuilder()
@@ -36,14 +36,14 @@ public class ParsedBlockCache {
     }
 
     /** The whole block; it must not be above the head. */
-    public BlockPart at(long height) {
+    public BlockEntrySlice at(long height) {
         return recent.get(height, this::parse).block();
     }
 
     private Parsed parse(long height) {
         CertifiedBlock block = chain.blocks(height, 1).getFirst();
         return new Parsed(
-                BlockPart.whole(block),
+                BlockEntrySlice.whole(block),
                 block.leaves().stream().mapToInt(leaf -> leaf.length).sum());
     }
 }

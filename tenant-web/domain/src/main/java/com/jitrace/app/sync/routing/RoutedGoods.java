@@ -1,11 +1,11 @@
 package com.jitrace.app.sync.routing;
 
+import com.jitrace.app.sync.readmodel.ItemRunBuffer;
+import com.jitrace.app.sync.readmodel.ItemRunTable;
+import com.jitrace.app.sync.readmodel.ItemRunTableRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.RunTable;
-import com.jitrace.app.sync.readmodel.RunTableRepository;
 import com.jitrace.chain.entry.AssignLot;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Building;
@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 final class RoutedGoods {
 
     private final RoutedSubjectRepository subjects;
-    private final RunBuffer runs;
+    private final ItemRunBuffer runs;
     private final RoutedRunRepository routedRunRepository;
     private final RoutedUnitRepository routedUnitRepository;
     private final ShippedUnitRepository shippedUnitRepository;
@@ -48,18 +48,18 @@ final class RoutedGoods {
 
     RoutedGoods(
             ReadModelQueries readModelQueries,
-            RunTableRepository runTableRepository,
+            ItemRunTableRepository itemRunTableRepository,
             RoutedRunRepository routedRunRepository,
             RoutedUnitRepository routedUnitRepository,
             ShippedUnitRepository shippedUnitRepository,
             RoutedSubjectRepository subjects,
-            BlockPart block) {
+            BlockEntrySlice block) {
         this.routedRunRepository = routedRunRepository;
         this.routedUnitRepository = routedUnitRepository;
         this.shippedUnitRepository = shippedUnitRepository;
 
         this.subjects = subjects;
-        this.runs = runTableRepository.buffer(RunTable.ROUTING);
+        this.runs = itemRunTableRepository.buffer(ItemRunTable.ROUTING);
         List<BatchItems> named = block.entries().stream()
                 .flatMap(line -> line.namedItems().stream())
                 .toList();
@@ -181,8 +181,8 @@ final class RoutedGoods {
         runs.preload(items);
         for (BatchItems some : items) {
             parties.addAll(subjects.of(some.batch()));
-            for (Run.Span span : Run.Span.of(some)) {
-                for (Run run : runs.within(some.batch(), span)) {
+            for (ItemStateRun.Span span : ItemStateRun.Span.of(some)) {
+                for (ItemStateRun run : runs.within(some.batch(), span)) {
                     parties.add(run.state().custodian());
                     parties.add(run.state().addressee());
                 }
@@ -203,7 +203,7 @@ final class RoutedGoods {
     @Dependent
     static class Factory {
         private final ReadModelQueries readModelQueries;
-        private final RunTableRepository runTableRepository;
+        private final ItemRunTableRepository itemRunTableRepository;
         private final RoutedRunRepository routedRunRepository;
         private final RoutedUnitRepository routedUnitRepository;
         private final ShippedUnitRepository shippedUnitRepository;
@@ -211,21 +211,21 @@ final class RoutedGoods {
         @Inject
         Factory(
                 ReadModelQueries readModelQueries,
-                RunTableRepository runTableRepository,
+                ItemRunTableRepository itemRunTableRepository,
                 RoutedRunRepository routedRunRepository,
                 RoutedUnitRepository routedUnitRepository,
                 ShippedUnitRepository shippedUnitRepository) {
             this.readModelQueries = readModelQueries;
-            this.runTableRepository = runTableRepository;
+            this.itemRunTableRepository = itemRunTableRepository;
             this.routedRunRepository = routedRunRepository;
             this.routedUnitRepository = routedUnitRepository;
             this.shippedUnitRepository = shippedUnitRepository;
         }
 
-        RoutedGoods create(RoutedSubjectRepository subjects, BlockPart block) {
+        RoutedGoods create(RoutedSubjectRepository subjects, BlockEntrySlice block) {
             return new RoutedGoods(
                     readModelQueries,
-                    runTableRepository,
+                    itemRunTableRepository,
                     routedRunRepository,
                     routedUnitRepository,
                     shippedUnitRepository,

@@ -4,20 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.channel.casefacts.CaseFactQueries;
+import com.jitrace.app.channel.casefacts.CaseItemLine;
 import com.jitrace.app.channel.casefacts.CheckPlace;
-import com.jitrace.app.channel.casefacts.ItemLine;
 import com.jitrace.app.channel.question.BrandQuestion;
 import com.jitrace.app.channel.question.PartnerQuestionService;
 import com.jitrace.app.channel.question.QuestionAnswerService;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportKind;
-import com.jitrace.app.consumer.scananalysis.CodeMark;
+import com.jitrace.app.consumer.scananalysis.CodeCopyMark;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.notification.Notifications;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -25,7 +25,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestTroubles;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.ItemNumberRange;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -47,7 +47,7 @@ class CaseworkTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestTroubles TROUBLES = TestTroubles.atShop("Cased");
     private static final TestChannel WINE = TROUBLES.channel();
-    private static final SignedIn COLLEAGUE = WINE.brand().person(Role.BRAND_USER);
+    private static final SignedInUser COLLEAGUE = WINE.brand().person(Role.BRAND_USER);
 
     private final CaseworkService caseworkService = APPLICATION.the(CaseworkService.class);
     private final CaseDecisionService caseDecisionService = APPLICATION.the(CaseDecisionService.class);
@@ -72,8 +72,8 @@ class CaseworkTest {
 
         BrandQuestion question = question("Where is this bottle?");
         assertThat(question.goods().lines())
-                .extracting(ItemLine::items)
-                .containsExactly(new ItemNumbers(WINE.ref(), 0, 0));
+                .extracting(CaseItemLine::items)
+                .containsExactly(new ItemNumberRange(WINE.ref(), 0, 0));
         assertThat(question.goods().lines().getFirst().places()).containsExactly(new CheckPlace("DE-HH", false));
         assertThat(WINE.asShop(() -> questionAnswerService.answer(question.id(), "On our shelf")))
                 .isEqualTo(CaseStepResult.DONE);
@@ -140,22 +140,23 @@ class CaseworkTest {
         VerdictService verdictService = APPLICATION.the(VerdictService.class);
         assertThat(verdictService.verify(code).state()).isEqualTo(VerdictState.OPEN);
 
-        done(() -> caseDecisionService.mark(code, CodeMark.COPIED, "x".repeat(CaseEntry.WORDS_CHARACTERS_MAX)));
+        done(() -> caseDecisionService.mark(
+                code, CodeCopyMark.COPIED, "x".repeat(CaseTimelineEntry.WORDS_CHARACTERS_MAX)));
         assertThat(verdictService.verify(code).state()).isEqualTo(VerdictState.REPEATED);
         assertThat(file(id).alert().decision()).isEqualTo("COPIED");
 
-        done(() -> caseDecisionService.mark(WINE.ref() + "/2", CodeMark.SHOWN_IN_PUBLIC, "It is on our poster"));
+        done(() -> caseDecisionService.mark(WINE.ref() + "/2", CodeCopyMark.SHOWN_IN_PUBLIC, "It is on our poster"));
         assertThat(reasons(2)).contains("history.public");
         assertThat(TROUBLES.copied(2)).as("no further alert").isEqualTo(id);
 
-        done(() -> caseDecisionService.mark(code, CodeMark.EXPLAINED, "A tasting"));
+        done(() -> caseDecisionService.mark(code, CodeCopyMark.EXPLAINED, "A tasting"));
         assertThat(reasons(2)).contains("history.explained");
 
-        done(() -> caseDecisionService.mark(code, CodeMark.NONE, "The wrong bottle"));
+        done(() -> caseDecisionService.mark(code, CodeCopyMark.NONE, "The wrong bottle"));
         assertThat(verdictService.verify(code).state()).isEqualTo(VerdictState.OPEN);
         assertThat(reasons(2)).contains("history.often");
         assertThat(WINE.asBrand(
-                        () -> caseDecisionService.mark(WINE.ref() + "/100", CodeMark.COPIED, "beyond the batch")))
+                        () -> caseDecisionService.mark(WINE.ref() + "/100", CodeCopyMark.COPIED, "beyond the batch")))
                 .isEqualTo(CaseStepResult.NOT_FOUND);
     }
 
@@ -181,7 +182,7 @@ class CaseworkTest {
 
         CaseFile file = file(id);
         assertThat(file.entries())
-                .extracting(CaseEntry::subject)
+                .extracting(CaseTimelineEntry::subject)
                 .containsExactly(file.alert().decision());
         assertThat(file.history().mark().name()).isEqualTo(file.alert().decision());
     }
@@ -193,7 +194,7 @@ class CaseworkTest {
 
         assertThat(WINE.asBrand(() -> List.of(
                         caseworkService.note(id, " "),
-                        caseworkService.note(id, "x".repeat(CaseEntry.WORDS_CHARACTERS_MAX + 1)),
+                        caseworkService.note(id, "x".repeat(CaseTimelineEntry.WORDS_CHARACTERS_MAX + 1)),
                         caseworkService.assign(id, stranger),
                         caseworkService.addPhoto(id, "<svg/>".getBytes(StandardCharsets.UTF_8), ""),
                         caseworkService.attach(id, "没有"),
@@ -226,7 +227,7 @@ class CaseworkTest {
 
         assertThat(WINE.asBrand(() -> caseworkService.note(id, "one more"))).isEqualTo(CaseStepResult.TOO_MANY_ENTRIES);
         done(() -> caseDecisionService.decide(id, CaseDecision.NOT_FOLLOWED_UP, "enough"));
-        assertThat(file(id).history().mark()).isEqualTo(CodeMark.NONE);
+        assertThat(file(id).history().mark()).isEqualTo(CodeCopyMark.NONE);
     }
 
     private static void done(Supplier<CaseStepResult> step) {

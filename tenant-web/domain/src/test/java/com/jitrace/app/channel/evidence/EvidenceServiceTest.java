@@ -50,11 +50,11 @@ class EvidenceServiceTest {
                     .subject();
         });
 
-        byte[] plain = pdf(wine, id, new EvidenceChoice(Language.ENGLISH, false, List.of(), List.of()));
+        byte[] plain = pdf(wine, id, new EvidencePdfOptions(Language.ENGLISH, false, List.of(), List.of()));
         byte[] full = pdf(
                 wine,
                 id,
-                new EvidenceChoice(Language.CHINESE, true, List.of(photo), List.of(report.id(), unrelated.id())));
+                new EvidencePdfOptions(Language.CHINESE, true, List.of(photo), List.of(report.id(), unrelated.id())));
 
         assertThat(text(plain))
                 .contains(
@@ -83,7 +83,7 @@ class EvidenceServiceTest {
         IntStream.range(0, 12).forEach(i -> troubles.report(i, ReportKind.DIFFERS, "pale"));
         long id = troubles.alerts(AlertKind.CONSUMER_REPORT).getFirst().id();
 
-        byte[] pdf = pdf(wine, id, new EvidenceChoice(Language.ENGLISH, false, List.of(), List.of()));
+        byte[] pdf = pdf(wine, id, new EvidencePdfOptions(Language.ENGLISH, false, List.of(), List.of()));
 
         assertThat(attached(pdf)).hasSize(EvidenceService.PROOFS_MAX);
         assertThat(text(pdf)).contains("10 of the 12 items").doesNotContain(wine.code(11));
@@ -94,7 +94,7 @@ class EvidenceServiceTest {
                 .doesNotContain(wine.code(0));
     }
 
-    private byte[] pdf(TestChannel wine, long id, EvidenceChoice choice) {
+    private byte[] pdf(TestChannel wine, long id, EvidencePdfOptions choice) {
         return wine.asBrand(() -> evidenceService.read(id, choice)).orElseThrow();
     }
 

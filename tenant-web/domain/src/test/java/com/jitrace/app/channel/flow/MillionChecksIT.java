@@ -124,7 +124,7 @@ class MillionChecksIT {
 
     @Test
     void allChecksAreInTheSums() {
-        List<DaySum> days =
+        List<DailyCheckSum> days =
                 BRAND.as(Role.BRAND_USER, () -> channelViewService.days(new ChannelFilter(365, "", "", "")));
         assertThat(days.stream().mapToLong(day -> day.checks().all()).sum()).isEqualTo(CHECKS);
     }

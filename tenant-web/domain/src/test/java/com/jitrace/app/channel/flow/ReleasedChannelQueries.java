@@ -43,7 +43,7 @@ final class ReleasedChannelQueries extends URLClassLoader {
     List<Object> readPage(int days, long today) {
         try {
             Object filter = make(ChannelFilter.class, days, "", "", "");
-            Object queries = make(ChannelQueries.class, filter, today);
+            Object queries = make(ChannelCheckSumQueries.class, filter, today);
             List<Object> results = new ArrayList<>();
             for (String name : OF_THE_PAGE) {
                 Method query = queries.getClass().getDeclaredMethod(name);

@@ -8,9 +8,9 @@ import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.goods.mark.GoodsMark;
+import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.goods.mark.GoodsMarkService;
-import com.jitrace.app.goods.mark.GoodsName;
+import com.jitrace.app.goods.mark.MarkTargetInput;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.supply.recall.RecallNotice;
@@ -66,7 +66,7 @@ class ScanVerdictServiceTest {
                                 .the(RecallService.class)
                                 .named(TestChannel.LOT, Optional.of(byLot.product())))
                         .getFirst());
-        mark(marked, GoodsMark.STOLEN);
+        mark(marked, GoodsMarkKind.STOLEN);
         TestOwner.done(robbed.say(OwnersWord.Kind.STOLEN));
         APPLICATION.settleAndPublish();
         List<String> codes = List.of(singly.code(0), byLot.code(0), marked.code(0), robbed.code(), marked.code(1));
@@ -79,7 +79,7 @@ class ScanVerdictServiceTest {
                         VerdictState.STOLEN,
                         VerdictState.UNAVAILABLE);
 
-        mark(marked, GoodsMark.NONE);
+        mark(marked, GoodsMarkKind.NONE);
 
         assertThat(statesInAnOutage(singly, List.of(marked.code(0)))).containsExactly(VerdictState.UNAVAILABLE);
     }
@@ -87,9 +87,9 @@ class ScanVerdictServiceTest {
     @Test
     void aWarningIsRememberedUntilACheckGivesNone() throws Exception {
         TestChannel goods = TestChannel.unshared("Warned of once");
-        mark(goods, GoodsMark.LOST);
+        mark(goods, GoodsMarkKind.LOST);
         assertThat(scan(goods.code(0)).colour()).isEqualTo("red");
-        mark(goods, GoodsMark.NONE);
+        mark(goods, GoodsMarkKind.NONE);
         assertThat(colourInAnOutage(goods)).isEqualTo("red");
 
         assertThat(scan(goods.code(0)).colour()).isEqualTo("blue");
@@ -114,8 +114,8 @@ class ScanVerdictServiceTest {
         }
     }
 
-    private static void mark(TestChannel goods, GoodsMark mark) {
-        GoodsName first = new GoodsName(GoodsName.Kind.CODES, goods.code(0));
+    private static void mark(TestChannel goods, GoodsMarkKind mark) {
+        MarkTargetInput first = new MarkTargetInput(MarkTargetInput.Kind.CODES, goods.code(0));
         assertThat(goods.asBrand(() -> APPLICATION.the(GoodsMarkService.class).mark(first, mark, "")))
                 .isInstanceOf(GoodsMarkService.Marked.class);
     }

@@ -3,16 +3,16 @@ package com.jitrace.app.consumer.message;
 import static com.jitrace.app.consumer.ownership.TestOwner.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.consumer.dispute.DisputeAction;
 import com.jitrace.app.consumer.dispute.DisputeDecisionService;
-import com.jitrace.app.consumer.dispute.DisputeStep;
 import com.jitrace.app.consumer.message.OwnerMailLinkService.MailChoice;
-import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.ownership.OwnerScenes;
 import com.jitrace.app.consumer.ownership.TestOwner;
 import com.jitrace.app.consumer.push.TestPushService;
 import com.jitrace.app.consumer.push.TestPushService.Device;
-import com.jitrace.app.consumer.service.CareRefusal;
+import com.jitrace.app.consumer.service.AfterSalesRefusal;
 import com.jitrace.app.consumer.service.ServiceBookService;
 import com.jitrace.app.consumer.service.ServiceEntry;
 import com.jitrace.app.organisation.mail.SmtpServer;
@@ -171,11 +171,11 @@ class OwnerMessagesTest {
                 .orElseThrow()
                 .dispute()
                 .getId();
-        done(channel.asBrand(() -> disputeDecisionService.decide(id, DisputeStep.MARK)));
+        done(channel.asBrand(() -> disputeDecisionService.decide(id, DisputeAction.MARK)));
         messages.send();
         assertThat(holder.take()).singleElement().asString().contains("DISPUTE");
         APPLICATION.clock().move(Duration.ofDays(14));
-        done(channel.asBrand(() -> disputeDecisionService.decide(id, DisputeStep.VOID)));
+        done(channel.asBrand(() -> disputeDecisionService.decide(id, DisputeAction.VOID)));
         assertThat(storedContacts()).as("after the registration was voided").isZero();
     }
 
@@ -238,7 +238,7 @@ class OwnerMessagesTest {
                 messages.phoneOf(Language.ENGLISH, tired),
                 messages.phoneOf(Language.CHINESE, abroad),
                 messages.phoneOf(Language.ENGLISH, ownerOf(3)));
-        assertThat(sendNews("Harvest")).contains(CareRefusal.NO_AUDIENCE);
+        assertThat(sendNews("Harvest")).contains(AfterSalesRefusal.NO_AUDIENCE);
         Stream.of(owner, tired, abroad)
                 .forEach(one -> done(ownerSubscriptionService.chooseNews(one.item(), one.request("news", "yes"))));
         assertThat(sendNews("Harvest")).isEmpty();
@@ -257,24 +257,24 @@ class OwnerMessagesTest {
         for (int i = 1; i < BrandNewsService.NEWS_A_WEEK_MAX; i++) {
             assertThat(sendNews("Offer " + i)).isEmpty();
         }
-        assertThat(sendNews("One more")).contains(CareRefusal.NEWS_TOO_OFTEN);
+        assertThat(sendNews("One more")).contains(AfterSalesRefusal.NEWS_TOO_OFTEN);
         messages.send();
     }
 
     @Test
     void anOwnerHearsOfServiceAndAStolenItemGetsNone() throws Exception {
         Device phone = messages.phoneOf(Language.ENGLISH, owner);
-        Supplier<Optional<CareRefusal>> repair = () -> APPLICATION
+        Supplier<Optional<AfterSalesRefusal>> repair = () -> APPLICATION
                 .the(ServiceBookService.class)
                 .write(owner.code(), ServiceEntry.ServiceKind.REPAIR, LocalDate.now(APPLICATION.clock()), "New cork");
         assertThat(channel.asBrand(repair)).isEmpty();
         messages.send();
         assertThat(phone.take()).singleElement().asString().contains("service book");
         done(owner.say(OwnersWord.Kind.STOLEN));
-        assertThat(channel.asBrand(repair)).contains(CareRefusal.STOLEN);
+        assertThat(channel.asBrand(repair)).contains(AfterSalesRefusal.STOLEN);
     }
 
-    private Optional<CareRefusal> sendNews(String title) {
+    private Optional<AfterSalesRefusal> sendNews(String title) {
         return channel.asBrand(() -> APPLICATION
                 .the(BrandNewsService.class)
                 .send(new BrandNewsService.NewsDraft(
@@ -297,7 +297,7 @@ class OwnerMessagesTest {
                 channel.asBrand(() -> APPLICATION.the(RecallService.class).askToLift(List.of(scope))));
     }
 
-    private OwnerAnswer<MessageChoices> giveMail(TestOwner who, String subject) {
+    private OwnerRequestResult<OwnerMessagePreferences> giveMail(TestOwner who, String subject) {
         return ownerSubscriptionService.setMail(who.item(), who.request("mail", subject), Language.ENGLISH);
     }
 

@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.ownership.OwnerAnswer;
+import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.ownership.TestOwner;
 import com.jitrace.app.consumer.push.PushIdentity;
 import com.jitrace.app.consumer.push.TestPushService;
@@ -32,7 +32,7 @@ record TestMessages(TestChannel channel, TestPushService service) implements Aut
             assertThat(APPLICATION
                             .the(OwnerSubscriptionService.class)
                             .addPhone(owner.item(), owner.request("push", phone.address()), language))
-                    .isInstanceOf(OwnerAnswer.Granted.class);
+                    .isInstanceOf(OwnerRequestResult.Granted.class);
         }
         return phone;
     }

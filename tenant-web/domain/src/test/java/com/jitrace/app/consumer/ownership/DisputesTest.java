@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.consumer.dispute.DisputeAction;
 import com.jitrace.app.consumer.dispute.DisputeCase;
 import com.jitrace.app.consumer.dispute.DisputeDecisionService;
 import com.jitrace.app.consumer.dispute.DisputeService;
-import com.jitrace.app.consumer.dispute.DisputeStep;
 import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictService;
@@ -19,7 +19,7 @@ import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.HiddenCodes;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReturnGoods;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -48,7 +48,7 @@ class DisputesTest {
 
     private final TestOwner buyer = TestOwner.of(WINE.code(ITEMS.getAndIncrement()));
     private final TestOwner cheat = buyer.another();
-    private final Selection bottle = new Selection.Codes(List.of(buyer.code()));
+    private final GoodsSelection bottle = new GoodsSelection.Codes(List.of(buyer.code()));
 
     private static TestChannel inHamburg() {
         TestChannel made = TestChannel.of("Disputed wine");
@@ -107,20 +107,20 @@ class DisputesTest {
     void anAssistantWhoRegisteredFirstAndReportsATheftLosesTheBottleToItsBuyer() {
         done(cheat.claim());
         String id = open(buyer);
-        assertThat(decide(id, DisputeStep.MARK)).isEqualTo(OwnerAnswer.of(DisputeStep.MARK));
-        assertThat(decide(id, DisputeStep.MARK)).as("a double click").isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
+        assertThat(decide(id, DisputeAction.MARK)).isEqualTo(OwnerRequestResult.of(DisputeAction.MARK));
+        assertThat(decide(id, DisputeAction.MARK)).as("a double click").isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
         APPLICATION.settle();
         done(cheat.say(OwnersWord.Kind.STOLEN));
 
         assertThat(wording().headline()).isEqualTo("Who owns this item is disputed.");
         assertThat(wording().notes())
                 .anyMatch(note -> note.startsWith("The brand disputes this registration and may void it"));
-        assertThat(decide(id, DisputeStep.VOID)).isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
+        assertThat(decide(id, DisputeAction.VOID)).isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
 
         APPLICATION.clock().move(Duration.ofDays(14));
-        done(decide(id, DisputeStep.VOID));
+        done(decide(id, DisputeAction.VOID));
         assertThat(cheat.claim()).isEqualTo(OwnerRefusal.CODE_KNOWN.answer());
-        done(decide(id, DisputeStep.ACCEPT));
+        done(decide(id, DisputeAction.ACCEPT));
         WINE.sell(bottle);
         assertThat(cheat.claim("", "Hamburg")).isEqualTo(OwnerRefusal.HIDDEN_CODE.answer());
         done(buyer.claim("", "Hamburg"));
@@ -141,7 +141,7 @@ class DisputesTest {
         done(buyer.claim());
         String id = open(cheat);
         assertThat(wording().notes()).noneMatch(note -> note.contains("disputes"));
-        done(decide(id, DisputeStep.MARK));
+        done(decide(id, DisputeAction.MARK));
         assertThat(DISPUTING.answer(buyer.item(), cheat.request("dispute", "I admit it")))
                 .isEqualTo(OwnerRefusal.SIGNATURE.answer());
         done(DISPUTING.answer(buyer.item(), buyer.request("dispute", "Receipt 18")));
@@ -149,8 +149,8 @@ class DisputesTest {
         assertThat(buyer.item().verdict().owner().orElseThrow().registration().voidableFrom())
                 .isEmpty();
 
-        done(decide(id, DisputeStep.UPHOLD));
-        done(decide(id, DisputeStep.DECLINE));
+        done(decide(id, DisputeAction.UPHOLD));
+        done(decide(id, DisputeAction.DECLINE));
 
         assertThat(buyer.owns()).isTrue();
         assertThat(onFile(cheat).getHolderWords() + onFile(cheat).getBuyerWords())
@@ -161,7 +161,7 @@ class DisputesTest {
     @Test
     void aFormerOwnerCannotRegisterAReturnedBottleFromHome() {
         WINE.sell(bottle);
-        OwnerAnswer<ReceiptCodeService.ReceiptCode> oldReceipt = WINE.asShop(cheat::receiptCode);
+        OwnerRequestResult<ReceiptCodeService.ReceiptCode> oldReceipt = WINE.asShop(cheat::receiptCode);
         takeBack();
         assertThat(wording().notes()).anyMatch(note -> note.startsWith("An earlier holder may know"));
         assertThat(cheat.claim()).isEqualTo(OwnerRefusal.CODE_KNOWN.answer());
@@ -187,7 +187,7 @@ class DisputesTest {
     @Test
     void theBrandLetsTheBuyerOfDivertedGoodsRegister() {
         assertThat(buyer.claim(hiddenCode(buyer), "CN-SH", "")).isEqualTo(OwnerRefusal.CONTRADICTS_RECORD.answer());
-        done(decide(open(buyer), DisputeStep.ACCEPT));
+        done(decide(open(buyer), DisputeAction.ACCEPT));
         done(buyer.claim("", "CN-SH", ""));
 
         assertThat(buyer.item().verdict().sale().map(Verdict.Sale::region)).contains("CN-SH");
@@ -199,7 +199,7 @@ class DisputesTest {
         TestOwner early = TestOwner.of(WINE.code(90));
         assertThat(early.claim(hiddenCode(buyer), "Hamburg")).isEqualTo(OwnerRefusal.NOT_FOR_SALE.answer());
         assertThat(alerts(early)).isEmpty();
-        assertThat(decide(open(early), DisputeStep.ACCEPT)).isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
+        assertThat(decide(open(early), DisputeAction.ACCEPT)).isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
         assertThat(alerts(early)).containsExactly(AlertKind.UNRELEASED_REGISTRATION);
     }
 
@@ -216,7 +216,7 @@ class DisputesTest {
         assertThat(WINE.asBrand(DECIDING::countOpen)).isEqualTo(before + 1);
 
         String id = open(buyer);
-        assertThat(rival.as(Role.BRAND_ADMIN, () -> DECIDING.decide(id, DisputeStep.MARK)))
+        assertThat(rival.as(Role.BRAND_ADMIN, () -> DECIDING.decide(id, DisputeAction.MARK)))
                 .isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
         DISPUTING.eraseWords(buyer.item(), buyer.key());
         assertThat(onFile(buyer).getBuyerWords()).isEmpty();
@@ -249,7 +249,7 @@ class DisputesTest {
                 .orElseThrow();
     }
 
-    private static OwnerAnswer<DisputeStep> decide(String id, DisputeStep step) {
+    private static OwnerRequestResult<DisputeAction> decide(String id, DisputeAction step) {
         return WINE.asBrand(() -> DECIDING.decide(id, step));
     }
 

@@ -13,11 +13,11 @@ import com.jitrace.app.goods.code.HiddenCodes;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReturnGoods;
 import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.text.Language;
@@ -68,7 +68,7 @@ class ItemClaimServiceTest {
                 .isInstanceOfSatisfying(
                         RecordingResult.NotRecorded.class,
                         not -> assertThat(not.refusals())
-                                .extracting(Refusal::code)
+                                .extracting(MovementRefusal::code)
                                 .containsExactly("capture.owned"));
     }
 
@@ -80,7 +80,7 @@ class ItemClaimServiceTest {
         OwnableItem owned = buyer.item();
         String sig = buyer.sign(
                 Tag.OWNER.before(OwnersWord.signed(owned.chain(), OwnersWord.Kind.RENOUNCE, owned.name(), 1)));
-        assertThat(new ItemFlagService(APPLICATION.the(OwnerActSubmitter.class), ChainRules.FIRST)
+        assertThat(new ItemFlagService(APPLICATION.the(OwnerActSubmitter.class), ChainRulesVersion.FIRST)
                         .flag(owned, OwnersWord.Kind.RENOUNCE, sig))
                 .as("released validators never see the new entry")
                 .isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
@@ -98,8 +98,8 @@ class ItemClaimServiceTest {
                 .isInstanceOf(RecordingResult.NotRecorded.class);
     }
 
-    private static Selection only(TestOwner person) {
-        return new Selection.Codes(List.of(person.code()));
+    private static GoodsSelection only(TestOwner person) {
+        return new GoodsSelection.Codes(List.of(person.code()));
     }
 
     @Test
@@ -117,10 +117,10 @@ class ItemClaimServiceTest {
         List<TestOwner> all = Stream.generate(buyer::another).limit(100).toList();
         try (ExecutorService phones = Executors.newFixedThreadPool(all.size())) {
             assertThat(phones.invokeAll(all.stream()
-                            .<Callable<OwnerAnswer<Long>>>map(one -> one::claim)
+                            .<Callable<OwnerRequestResult<Long>>>map(one -> one::claim)
                             .toList()))
                     .extracting(Future::get)
-                    .filteredOn(OwnerAnswer.Granted.class::isInstance)
+                    .filteredOn(OwnerRequestResult.Granted.class::isInstance)
                     .hasSize(1);
         }
         APPLICATION.settle();
@@ -132,7 +132,7 @@ class ItemClaimServiceTest {
 
     @Test
     void theSameClaimAgainIsAnsweredAsBefore() {
-        assertThat(buyer.claim()).isEqualTo(buyer.claim()).isEqualTo(OwnerAnswer.of(1L));
+        assertThat(buyer.claim()).isEqualTo(buyer.claim()).isEqualTo(OwnerRequestResult.of(1L));
         APPLICATION.settle();
         assertThat(done(buyer.claim())).isEqualTo(1);
         assertThat(buyer.item().verdict().events())
@@ -180,7 +180,7 @@ class ItemClaimServiceTest {
         assertThat(buyer.item().verdict().sale().orElseThrow().city()).isEmpty();
     }
 
-    private static OwnerAnswer<Integer> erasePurchase(TestOwner signer) {
+    private static OwnerRequestResult<Integer> erasePurchase(TestOwner signer) {
         OwnableItem item = signer.item();
         String signed = new OwnerRequest("purchase", item.now(), "").signed("erase", item.chain(), item.name(), "");
         return APPLICATION

@@ -55,7 +55,7 @@ class ItemRecoveryServiceTest {
         done(BAGS.asBrand(() -> recoveryDecisionService.decide(id, true)));
     }
 
-    private OwnerAnswer<Long> finish() {
+    private OwnerRequestResult<Long> finish() {
         OwnableItem item = next.item();
         return itemRecoveryService.finish(
                 item,

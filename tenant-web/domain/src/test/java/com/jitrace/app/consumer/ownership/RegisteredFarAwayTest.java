@@ -9,13 +9,13 @@ import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.alert.AlertWording;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
-import com.jitrace.app.consumer.scananalysis.ItemWay;
+import com.jitrace.app.consumer.scananalysis.ItemExpectedLocation;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.goods.code.HiddenCodes;
-import com.jitrace.app.goods.mark.GoodsMark;
+import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ShipGoods;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -45,7 +45,8 @@ class RegisteredFarAwayTest {
     }
 
     private static Optional<RegisteredFarAway> registered(String place, boolean missing) {
-        ItemWay way = new ItemWay("dealer", true, "CN-YN", Set.of("CN-SC", "JP"), missing, false, GoodsMark.NONE);
+        ItemExpectedLocation way = new ItemExpectedLocation(
+                "dealer", true, "CN-YN", Set.of("CN-SC", "JP"), missing, false, GoodsMarkKind.NONE);
         return RegisteredFarAway.of(
                 new CheckedItem(BAGS.brand().id(), "7F3KQ", 1, "product", "", ItemState.RELEASED, 0, way), 0, place);
     }
@@ -71,7 +72,7 @@ class RegisteredFarAwayTest {
         TestChannel.certified(BAGS.asBrand(() -> APPLICATION
                 .the(MovementService.class)
                 .record(new ShipGoods(
-                        new Selection.Codes(List.of(far.code(), byPost.code())),
+                        new GoodsSelection.Codes(List.of(far.code(), byPost.code())),
                         party,
                         Optional.of(TestChannel.LYON)))));
 

@@ -51,10 +51,10 @@ public record TestOwner(String code, SecretKey secret) {
     }
 
     /** The value of a granted request, once all is final. */
-    public static <T> T done(OwnerAnswer<T> answer) {
-        assertThat(answer).isInstanceOf(OwnerAnswer.Granted.class);
+    public static <T> T done(OwnerRequestResult<T> answer) {
+        assertThat(answer).isInstanceOf(OwnerRequestResult.Granted.class);
         APPLICATION.settle();
-        return ((OwnerAnswer.Granted<T>) answer).value();
+        return ((OwnerRequestResult.Granted<T>) answer).value();
     }
 
     public OwnableItem item() {
@@ -74,23 +74,23 @@ public record TestOwner(String code, SecretKey secret) {
     }
 
     /** Call it as the seller. */
-    OwnerAnswer<ReceiptCodeService.ReceiptCode> receiptCode() {
+    OwnerRequestResult<ReceiptCodeService.ReceiptCode> receiptCode() {
         return APPLICATION.the(ReceiptCodeService.class).issue(code, "");
     }
 
-    OwnerAnswer<Long> claimByReceipt(OwnerAnswer<ReceiptCodeService.ReceiptCode> receipt) {
+    OwnerRequestResult<Long> claimByReceipt(OwnerRequestResult<ReceiptCodeService.ReceiptCode> receipt) {
         return claim(done(receipt).url().reveal().replaceFirst(".*/", ""), "Hamburg");
     }
 
-    OwnerAnswer<Long> claim() {
+    OwnerRequestResult<Long> claim() {
         return claim(HiddenCodes.of(item().issued()), "Hamburg");
     }
 
-    OwnerAnswer<Long> claim(String hiddenCode, String city) {
+    OwnerRequestResult<Long> claim(String hiddenCode, String city) {
         return claim(hiddenCode, "DE-HH", city);
     }
 
-    OwnerAnswer<Long> claim(String hiddenCode, String region, String city) {
+    OwnerRequestResult<Long> claim(String hiddenCode, String region, String city) {
         OwnableItem item = item();
         return APPLICATION
                 .the(ItemClaimService.class)
@@ -99,10 +99,10 @@ public record TestOwner(String code, SecretKey secret) {
                         hiddenCode,
                         key(),
                         sign(Tag.CLAIM.before(Claim.signed(item.chain(), item.name(), key(), item.sequence()))),
-                        Optional.of(new Purchase(region, city, LocalDate.now(APPLICATION.clock()))));
+                        Optional.of(new PurchaseDetails(region, city, LocalDate.now(APPLICATION.clock()))));
     }
 
-    public OwnerAnswer<Long> say(OwnersWord.Kind kind) {
+    public OwnerRequestResult<Long> say(OwnersWord.Kind kind) {
         OwnableItem item = item();
         return APPLICATION
                 .the(ItemFlagService.class)

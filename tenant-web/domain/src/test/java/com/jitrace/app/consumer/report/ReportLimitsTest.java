@@ -69,7 +69,7 @@ class ReportLimitsTest {
                 find(old).id());
         runDueChore();
         for (String token : List.of(withdrawn, old)) {
-            assertThat(find(token).words()).isEqualTo(new ReportWords(ReportKind.COPIED, "", "", "DE-HH", ""));
+            assertThat(find(token).words()).isEqualTo(new ReportDescription(ReportKind.COPIED, "", "", "DE-HH", ""));
             assertThat(find(token).contact()).isEmpty();
         }
         assertThat(databases.of(
@@ -110,7 +110,7 @@ class ReportLimitsTest {
     private ProblemReportService.Outcome report(int item, List<byte[]> photos) {
         return problemReportService.report(
                 subject(item),
-                new ReportWords(ReportKind.COPIED, "Twice", "Market", "DE-HH", "Hamburg"),
+                new ReportDescription(ReportKind.COPIED, "Twice", "Market", "DE-HH", "Hamburg"),
                 photos,
                 new ReportedVerdict("en", "{}", new byte[0]));
     }

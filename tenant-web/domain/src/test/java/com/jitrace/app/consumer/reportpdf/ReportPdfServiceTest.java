@@ -3,8 +3,8 @@ package com.jitrace.app.consumer.reportpdf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.report.ProblemReportService;
+import com.jitrace.app.consumer.report.ReportDescription;
 import com.jitrace.app.consumer.report.ReportKind;
-import com.jitrace.app.consumer.report.ReportWords;
 import com.jitrace.app.consumer.report.SomeReports;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.testing.FullSlots;
@@ -33,7 +33,7 @@ class ReportPdfServiceTest {
                 .the(ProblemReportService.class)
                 .report(
                         SomeReports.SUBJECT,
-                        new ReportWords(ReportKind.DIFFERS, "torn seal", "", "", ""),
+                        new ReportDescription(ReportKind.DIFFERS, "torn seal", "", "", ""),
                         List.of(),
                         seen.answered());
         String token = ((ProblemReportService.Reported) outcome).token();

@@ -8,9 +8,9 @@ import com.google.zxing.RGBLuminanceSource;
 import com.google.zxing.ReaderException;
 import com.google.zxing.common.HybridBinarizer;
 import com.google.zxing.qrcode.QRCodeReader;
-import com.jitrace.app.consumer.report.ReportFile;
+import com.jitrace.app.consumer.report.ReportDescription;
 import com.jitrace.app.consumer.report.ReportKind;
-import com.jitrace.app.consumer.report.ReportWords;
+import com.jitrace.app.consumer.report.ReportWithAttachments;
 import com.jitrace.app.consumer.report.ReportedVerdict;
 import com.jitrace.app.consumer.report.SomeReports;
 import com.jitrace.app.consumer.verification.SampleVerdicts;
@@ -113,7 +113,7 @@ class ReportPdfTest {
     /** Long texts without blanks must be broken into lines. */
     @Test
     void addressesAndHashesStandOnItToTheLastSign() throws IOException {
-        ReportFile file = usual();
+        ReportWithAttachments file = usual();
         byte[] bundle = file.answered().orElseThrow().bundle();
         for (Language language : Language.CONSOLE) {
             String signs = text(draw(file, language)).replace(" ", "");
@@ -128,7 +128,7 @@ class ReportPdfTest {
 
     @Test
     void theAttachedFileIsTheBundleOfThatMoment() throws IOException {
-        ReportFile file = usual();
+        ReportWithAttachments file = usual();
         try (PDDocument pdf = Loader.loadPDF(draw(file, Language.ENGLISH))) {
             var attached =
                     pdf.getDocumentCatalog().getNames().getEmbeddedFiles().getNames();
@@ -145,7 +145,7 @@ class ReportPdfTest {
         ReportedVerdict then = answered(VerdictState.SOLD, Language.ENGLISH);
         String otherWords = then.words()
                 .replace("If it is still on offer as new, ask the seller why.", "Words of an older version.");
-        ReportFile file = file(WORDS, new ReportedVerdict("en", otherWords, then.bundle()), "");
+        ReportWithAttachments file = file(WORDS, new ReportedVerdict("en", otherWords, then.bundle()), "");
         assertThat(text(draw(file, Language.ENGLISH)))
                 .contains("Words of an older version.")
                 .doesNotContain("If offered as new");
@@ -173,7 +173,7 @@ class ReportPdfTest {
 
     @Test
     void aReportFromBeforeOrWithoutAProofSaysSo() throws IOException {
-        ReportFile old = SomeReports.file(WORDS, Optional.empty(), List.of(), "");
+        ReportWithAttachments old = SomeReports.file(WORDS, Optional.empty(), List.of(), "");
         assertThat(text(draw(old, Language.ENGLISH)))
                 .contains("was not stored with this older report, only its type: Sold.")
                 .contains("No proof was kept with this report.");
@@ -197,8 +197,9 @@ class ReportPdfTest {
                 "(\\) Tj ET endstream %PDF <</JS (app.alert(1))>> ".repeat(40));
         List<byte[]> photos = List.of(noise(1_024, 1_024), noise(1_024, 8), noise(8, 1_024));
         for (String details : typed) {
-            ReportWords words = new ReportWords(ReportKind.OTHER, details, "😀".repeat(60), "DE-HH", "龘".repeat(80));
-            ReportFile file = SomeReports.file(
+            ReportDescription words =
+                    new ReportDescription(ReportKind.OTHER, details, "😀".repeat(60), "DE-HH", "龘".repeat(80));
+            ReportWithAttachments file = SomeReports.file(
                     words,
                     Optional.of(answered(VerdictState.RECALLED, Language.CHINESE)),
                     photos,
@@ -213,7 +214,7 @@ class ReportPdfTest {
         }
         assertThat(text(draw(
                         file(
-                                new ReportWords(ReportKind.OTHER, typed.get(6), "", "", ""),
+                                new ReportDescription(ReportKind.OTHER, typed.get(6), "", "", ""),
                                 answered(VerdictState.SOLD, Language.ENGLISH),
                                 ""),
                         Language.ENGLISH)))
@@ -268,14 +269,14 @@ class ReportPdfTest {
         }
     }
 
-    private static final ReportWords WORDS = new ReportWords(
+    private static final ReportDescription WORDS = new ReportDescription(
             ReportKind.COPIED,
             "Two bottles on the shelf carry the same code <b>here</b>.\nThe second one had no capsule.",
             "Kiosk am Hafen",
             "DE-HH",
             "Altona");
 
-    private static ReportFile usual() throws IOException {
+    private static ReportWithAttachments usual() throws IOException {
         return SomeReports.file(
                 WORDS,
                 Optional.of(answered(VerdictState.SOLD, Language.ENGLISH)),
@@ -283,11 +284,11 @@ class ReportPdfTest {
                 "Thank you. The shop was visited.\nThe bottle without a capsule is not ours.");
     }
 
-    private static ReportFile file(ReportWords words, ReportedVerdict answered, String answer) {
+    private static ReportWithAttachments file(ReportDescription words, ReportedVerdict answered, String answer) {
         return SomeReports.file(words, Optional.of(answered), List.of(), answer);
     }
 
-    private static byte[] draw(ReportFile file, Language language) {
+    private static byte[] draw(ReportWithAttachments file, Language language) {
         ReportPdfRequest wanted = new ReportPdfRequest(SomeReports.SUBJECT, "0f".repeat(16), language, PLACES);
         return new ReportPdf(file, wanted, CHAIN).draw(Clock.fixed(Instant.ofEpochMilli(NOW), ZoneOffset.UTC));
     }
@@ -313,7 +314,7 @@ class ReportPdfTest {
         byte[] genesis = "{\"origin\":\"chain.example.com/jitrace\"}".getBytes(StandardCharsets.UTF_8);
         return new ReportedVerdict(
                 language.tag(),
-                GivenAnswer.toKeep(verdict, language),
+                StoredVerdictTexts.toKeep(verdict, language),
                 VerdictBundle.of(SomeReports.SUBJECT.gtin(), genesis, Succession.NONE.canonical(), answer));
     }
 

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.flow.ChannelFilter;
 import com.jitrace.app.channel.flow.ChannelViewService;
-import com.jitrace.app.channel.flow.PartnerRank;
+import com.jitrace.app.channel.flow.PartnerDiversionRank;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.goods.mark.GoodsMark;
+import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -97,9 +97,9 @@ class ChannelSumsTest {
     @Test
     void sumsAreForgottenWithTheirSightings() {
         Sql old = Sql.of(
-                "SELECT COUNT(*) FROM channel_sum WHERE first_day < ?", today() - CheckBatchRepository.KEPT_DAYS);
-        store(List.of(
-                check(1, today() - CheckBatchRepository.KEPT_DAYS - 1, new CheckIncrement.Reader("IT-25"), "IT-25")));
+                "SELECT COUNT(*) FROM channel_sum WHERE first_day < ?", today() - CheckBulkWriteRepository.KEPT_DAYS);
+        store(List.of(check(
+                1, today() - CheckBulkWriteRepository.KEPT_DAYS - 1, new CheckIncrement.Reader("IT-25"), "IT-25")));
         assertThat(DATABASES.read(brand.id(), old::number)).isPositive();
 
         store(List.of(check(1, today(), new CheckIncrement.Reader("FR-GES"), "FR-GES")));
@@ -186,8 +186,8 @@ class ChannelSumsTest {
     /** The first partner has the most items, but only two networks check them. */
     private CountedCheck check(int item, long day, CheckIncrement addition, String area) {
         int partner = item % 3 == 0 ? 0 : item % PARTNERS;
-        ItemWay way = new ItemWay(
-                "%032d".formatted(partner), true, "CN-4403", Set.of("CN-4403"), false, false, GoodsMark.NONE);
+        ItemExpectedLocation way = new ItemExpectedLocation(
+                "%032d".formatted(partner), true, "CN-4403", Set.of("CN-4403"), false, false, GoodsMarkKind.NONE);
         return new CountedCheck(
                 new CheckedItem(
                         brand.id(), item % 2 == 0 ? "ZZZZZ" : "11111", item, "p", "", ItemState.RELEASED, 0, way),
@@ -209,7 +209,7 @@ class ChannelSumsTest {
         assertThat(brand.as(Role.BRAND_USER, () -> CHANNELS.cityFlows(all(90)))).isNotEmpty();
     }
 
-    private List<Object> everyPeriod(Function<ChannelFilter, List<PartnerRank>> leaders) {
+    private List<Object> everyPeriod(Function<ChannelFilter, List<PartnerDiversionRank>> leaders) {
         return brand.as(
                 Role.BRAND_USER,
                 () -> PERIODS.stream()

@@ -25,24 +25,24 @@ class CheckedItemCacheTest {
     @Test
     void historiesFromBeforeAndAfterThePageWasReadAreFound() {
         mark("AAAAA", 20_000, 1);
-        assertThat(markOf("AAAAA", 20_001)).isEqualTo(CodeMark.NONE);
+        assertThat(markOf("AAAAA", 20_001)).isEqualTo(CodeCopyMark.NONE);
 
         mark("AAAAA", 20_001, 1);
 
-        assertThat(markOf("AAAAA", 20_000)).isEqualTo(CodeMark.COPIED);
-        assertThat(markOf("AAAAA", 20_001)).isEqualTo(CodeMark.COPIED);
+        assertThat(markOf("AAAAA", 20_000)).isEqualTo(CodeCopyMark.COPIED);
+        assertThat(markOf("AAAAA", 20_001)).isEqualTo(CodeCopyMark.COPIED);
         assertThat(APPLICATION.count(() -> markOf("AAAAA", 20_002)).statements())
                 .isEqualTo(APPLICATION.count(() -> {}).statements());
     }
 
     @Test
     void aNodeThatHasMissedAPartOfTheLogReadsItsPagesAgain() {
-        assertThat(markOf("BBBBB", 0)).isEqualTo(CodeMark.NONE);
+        assertThat(markOf("BBBBB", 0)).isEqualTo(CodeCopyMark.NONE);
 
         mark("BBBBB", 0, FirstCheckRepository.KEPT_ROWS + 2);
 
-        assertThat(markOf("BBBBB", 0)).isEqualTo(CodeMark.COPIED);
-        assertThat(markOf("BBBBB", 1)).isEqualTo(CodeMark.COPIED);
+        assertThat(markOf("BBBBB", 0)).isEqualTo(CodeCopyMark.COPIED);
+        assertThat(markOf("BBBBB", 1)).isEqualTo(CodeCopyMark.COPIED);
         assertThat(databases.<Long>read(BRAND, Sql.of("SELECT COUNT(*) FROM first_check WHERE number > 0")::number))
                 .isEqualTo(FirstCheckRepository.KEPT_ROWS);
     }
@@ -55,13 +55,13 @@ class CheckedItemCacheTest {
                             .mark(
                                     ref,
                                     index,
-                                    CodeMark.COPIED,
+                                    CodeCopyMark.COPIED,
                                     APPLICATION.clock().millis()));
             return true;
         });
     }
 
-    private CodeMark markOf(String ref, int index) {
+    private CodeCopyMark markOf(String ref, int index) {
         return databases
                 .readOnly(
                         BRAND,

@@ -88,7 +88,8 @@ final class SimulatedItem {
     }
 
     private static CheckedItem item(String stage) {
-        return new CheckedItem(new OrganisationId("0".repeat(32)), "7F3KQ", 0, "", "", stage, 0, ItemWay.UNKNOWN);
+        return new CheckedItem(
+                new OrganisationId("0".repeat(32)), "7F3KQ", 0, "", "", stage, 0, ItemExpectedLocation.UNKNOWN);
     }
 
     private static List<CheckIncrement> additions(

@@ -167,10 +167,10 @@ class SimulatedLivesIT {
                     there.add(sighting.item());
                 }
                 LotSightings lot = new LotSightings(placed.size(), outside.size(), abroad.size(), 0, 0, 0);
-                DestinationShare share = new DestinationShare(there.size(), placed.size());
+                DestinationCheckShare share = new DestinationCheckShare(there.size(), placed.size());
                 if (lot.isDiverted(AlertThresholds.DEFAULT)
                         || (share.reaches(AlertThresholds.DEFAULT)
-                                && share.standsOutFrom(DestinationShare.NONE.asUsual()))) {
+                                && share.standsOutFrom(DestinationCheckShare.NONE.asUsual()))) {
                     return true;
                 }
             }

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 /** Checks as they reach an item's history, also from web nodes that do not know each other's devices. */
 class SourceContributionsTest {
     private static final long DAY = 20_000;
-    private static final CheckedItem ITEM =
-            new CheckedItem(new OrganisationId("0".repeat(32)), "7F3KQ", 0, "", "", "released", 0, ItemWay.UNKNOWN);
+    private static final CheckedItem ITEM = new CheckedItem(
+            new OrganisationId("0".repeat(32)), "7F3KQ", 0, "", "", "released", 0, ItemExpectedLocation.UNKNOWN);
 
     private CheckHistory history = CheckHistory.NONE;
 

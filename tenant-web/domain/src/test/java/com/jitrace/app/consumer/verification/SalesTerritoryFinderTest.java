@@ -2,9 +2,9 @@ package com.jitrace.app.consumer.verification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.scananalysis.ItemWay;
+import com.jitrace.app.consumer.scananalysis.ItemExpectedLocation;
 import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.goods.mark.GoodsMark;
+import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.governance.territory.PartnerTerritory;
 import com.jitrace.app.governance.territory.TerritoryDecision;
 import com.jitrace.app.sync.readmodel.AuthorisationIndex;
@@ -52,9 +52,9 @@ class SalesTerritoryFinderTest {
 
         assertThat(fitting(30, SHANTOU, CHAONAN, "CN-GD", SHENZHEN, CHAOZHOU))
                 .containsExactly(SHANTOU, CHAONAN, "CN-GD");
-        assertThat(way(30).fit(CheckLocation.located(List.of(CHAOZHOU)))).isEqualTo(ItemWay.Fit.NEIGHBOUR);
+        assertThat(way(30).fit(CheckLocation.located(List.of(CHAOZHOU)))).isEqualTo(ItemExpectedLocation.Fit.NEIGHBOUR);
         assertThat(way(30).fit(CheckLocation.located(List.of(CHAOZHOU, SHANTOU))))
-                .isEqualTo(ItemWay.Fit.INSIDE);
+                .isEqualTo(ItemExpectedLocation.Fit.INSIDE);
     }
 
     @Test
@@ -64,7 +64,7 @@ class SalesTerritoryFinderTest {
         receive(12, "CN-GD", "汕头市");
 
         assertThat(fitting(30, CHAONAN, CHENGHAI)).containsExactly(CHAONAN);
-        assertThat(way(30).fit(CheckLocation.located(List.of(SHANTOU)))).isEqualTo(ItemWay.Fit.INSIDE);
+        assertThat(way(30).fit(CheckLocation.located(List.of(SHANTOU)))).isEqualTo(ItemExpectedLocation.Fit.INSIDE);
         assertThat(way(30).origin()).isEqualTo(SHANTOU);
     }
 
@@ -214,19 +214,19 @@ class SalesTerritoryFinderTest {
     }
 
     private List<String> fitting(int today, String... typed) {
-        ItemWay way = way(today);
+        ItemExpectedLocation way = way(today);
         return List.of(typed).stream()
-                .filter(area -> way.fit(CheckLocation.named(area)) == ItemWay.Fit.INSIDE)
+                .filter(area -> way.fit(CheckLocation.named(area)) == ItemExpectedLocation.Fit.INSIDE)
                 .toList();
     }
 
-    private ItemWay way(int today) {
+    private ItemExpectedLocation way(int today) {
         return new SalesTerritoryFinder("brand", "baijiu", Optional.empty(), authorisations, day(today))
                 .wayOf(
                         ItemState.UNTOLD.withStatus(ItemState.RELEASED).withCustody(custody),
                         journey,
                         false,
-                        GoodsMark.NONE,
+                        GoodsMarkKind.NONE,
                         new SalesTerritoryFinder.Holder(PartnerTerritory.of(authorisations, rows), confirmedAt, false));
     }
 

@@ -14,7 +14,7 @@ import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.consumer.scananalysis.SimulatedCounting;
 import com.jitrace.app.consumer.unsealing.SealStatus;
-import com.jitrace.app.goods.mark.GoodsMark;
+import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -169,7 +169,7 @@ class SimulatedCityQuarterIT {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                territories.wayOf(state, journey, false, GoodsMark.NONE),
+                territories.wayOf(state, journey, false, GoodsMarkKind.NONE),
                 territories.markets(List.of()),
                 checked.add(bottle)
                         ? CheckHistory.NONE
@@ -177,7 +177,7 @@ class SimulatedCityQuarterIT {
                 false,
                 "",
                 false,
-                ItemLabel.NONE,
+                ExpectedLabelContent.NONE,
                 new Verdict.Record(1, now, now, List.of()),
                 SealStatus.UNWATCHED);
     }

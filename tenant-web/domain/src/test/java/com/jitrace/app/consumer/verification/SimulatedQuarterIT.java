@@ -18,11 +18,11 @@ import com.jitrace.app.consumer.scananalysis.CountedCheck;
 import com.jitrace.app.consumer.unsealing.SealStatus;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.goods.mark.GoodsMark;
+import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.mark.GoodsMarked;
 import com.jitrace.app.goods.mark.MarkedGoods;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -142,8 +142,8 @@ class SimulatedQuarterIT {
             return APPLICATION
                     .the(GoodsMarkRepository.class)
                     .add(
-                            new MarkedGoods(0, GoodsMark.STOLEN, "", lot.ref(), "", "", 1, 0, 0),
-                            Pieces.of(lot.ref(), 0, SimulatedMarket.PALLET_ITEMS - 1));
+                            new MarkedGoods(0, GoodsMarkKind.STOLEN, "", lot.ref(), "", "", 1, 0, 0),
+                            ItemSet.of(lot.ref(), 0, SimulatedMarket.PALLET_ITEMS - 1));
         }));
     }
 
@@ -215,7 +215,7 @@ class SimulatedQuarterIT {
                         state,
                         journey,
                         false,
-                        stolen ? GoodsMark.STOLEN : item.tester() ? GoodsMark.TESTER : GoodsMark.NONE),
+                        stolen ? GoodsMarkKind.STOLEN : item.tester() ? GoodsMarkKind.TESTER : GoodsMarkKind.NONE),
                 territories.markets(List.of()),
                 checked.add(item)
                         ? CheckHistory.NONE
@@ -223,7 +223,7 @@ class SimulatedQuarterIT {
                 false,
                 "Gift set",
                 false,
-                ItemLabel.NONE,
+                ExpectedLabelContent.NONE,
                 new Verdict.Record(1, now, now, List.of()),
                 SealStatus.UNWATCHED);
     }

@@ -28,7 +28,7 @@ final class SimulatedVerdicts {
                         facts.standing(),
                         facts.record(),
                         facts.label(),
-                        PackReasons.NONE))
+                        PackVerdictReasons.NONE))
                 .colour();
     }
 }

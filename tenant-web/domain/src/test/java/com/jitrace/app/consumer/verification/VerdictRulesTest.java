@@ -3,7 +3,7 @@ package com.jitrace.app.consumer.verification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.scananalysis.CheckHistory;
-import com.jitrace.app.consumer.scananalysis.CodeMark;
+import com.jitrace.app.consumer.scananalysis.CodeCopyMark;
 import com.jitrace.app.consumer.scananalysis.ScoreCause;
 import com.jitrace.app.consumer.scananalysis.SourceContributions;
 import com.jitrace.app.consumer.scananalysis.SuspicionLevel;
@@ -13,8 +13,8 @@ import com.jitrace.app.consumer.verification.Verdict.Answer;
 import com.jitrace.app.consumer.verification.Verdict.Question;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.catalogue.ProductData;
-import com.jitrace.app.goods.mark.GoodsMark;
-import com.jitrace.app.supply.assembly.ShownPart;
+import com.jitrace.app.goods.mark.GoodsMarkKind;
+import com.jitrace.app.supply.assembly.PublicPartView;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -37,7 +37,7 @@ class VerdictRulesTest {
             CheckHistory.NONE.sinceSale(),
             new SuspicionScore(
                     Map.of(ScoreCause.READER, 60.0), SuspicionScore.ZERO.day(), List.of(), 2, 0, SuspicionLevel.AMBER),
-            CodeMark.NONE,
+            CodeCopyMark.NONE,
             0,
             SourceContributions.NONE);
     private static final long NOW = 1_790_000_000_000L;
@@ -49,9 +49,9 @@ class VerdictRulesTest {
     private List<CertifiedAuthorisation> sellers = List.of();
     private CheckHistory history = CheckHistory.NONE;
     private Optional<ProductData> sheet = Optional.empty();
-    private List<ShownPart> inside = List.of();
+    private List<PublicPartView> inside = List.of();
     private String holder = "brand";
-    private GoodsMark goodsMark = GoodsMark.NONE;
+    private GoodsMarkKind goodsMark = GoodsMarkKind.NONE;
     private List<String> homes = List.of();
     private boolean doubted;
     private boolean missing;
@@ -172,7 +172,7 @@ class VerdictRulesTest {
         "AMBER, 0, EXPLAINED,       REPEATED, DIFFERS history.repeated"
     })
     void theHistoryFollowsTheLevelAndTheBrandsMark(
-            SuspicionLevel level, int secondClaims, CodeMark mark, VerdictState state, String reason) {
+            SuspicionLevel level, int secondClaims, CodeCopyMark mark, VerdictState state, String reason) {
         SuspicionScore score =
                 new SuspicionScore(WORN.score().points(), SuspicionScore.ZERO.day(), List.of(), 2, secondClaims, level);
         history =
@@ -201,19 +201,19 @@ class VerdictRulesTest {
 
     @Test
     void nothingIsGreenAgainstACountAnAlertOrALoss() {
-        history = checked(9, CodeMark.NONE);
+        history = checked(9, CodeCopyMark.NONE);
         assertThat(judge("FR-GES").state()).isEqualTo(VerdictState.MATCH);
-        history = checked(10, CodeMark.NONE);
+        history = checked(10, CodeCopyMark.NONE);
         assertThat(judge("FR-GES").state()).isEqualTo(VerdictState.OPEN);
-        history = checked(10, CodeMark.EXPLAINED);
+        history = checked(10, CodeCopyMark.EXPLAINED);
         assertThat(judge("FR-GES").state()).isEqualTo(VerdictState.MATCH);
         doubted = true;
         assertThat(said("FR-GES", Question.HISTORY)).isEqualTo("NOT_CHECKED history.under-review");
-        goodsMark = GoodsMark.LOST;
+        goodsMark = GoodsMarkKind.LOST;
         assertThat(judge("FR-GES").state()).isEqualTo(VerdictState.MISMATCH);
     }
 
-    private static CheckHistory checked(int times, CodeMark mark) {
+    private static CheckHistory checked(int times, CodeCopyMark mark) {
         return new CheckHistory(
                 times, List.of(), "2026-10", WORN.sinceSale(), SuspicionScore.ZERO, mark, 0, SourceContributions.NONE);
     }
@@ -292,14 +292,14 @@ class VerdictRulesTest {
 
     @Test
     void nothingIsGreenWhileAShownPartIsHeldOrRecalled() {
-        for (ShownPart.Condition condition : ShownPart.Condition.values()) {
-            inside = List.of(part(ShownPart.Condition.IN_ORDER), part(condition));
-            boolean inOrder = condition == ShownPart.Condition.IN_ORDER;
+        for (PublicPartView.Condition condition : PublicPartView.Condition.values()) {
+            inside = List.of(part(PublicPartView.Condition.IN_ORDER), part(condition));
+            boolean inOrder = condition == PublicPartView.Condition.IN_ORDER;
             assertThat(judge("FR-GES").state())
                     .as(condition.name())
                     .isEqualTo(inOrder ? VerdictState.MATCH : VerdictState.OPEN);
         }
-        inside = List.of(part(ShownPart.Condition.HELD), part(ShownPart.Condition.RECALLED));
+        inside = List.of(part(PublicPartView.Condition.HELD), part(PublicPartView.Condition.RECALLED));
         assertThat(judge("FR-GES").reasons())
                 .extracting(Verdict.Reason::detail)
                 .contains("status.part-recalled")
@@ -309,8 +309,8 @@ class VerdictRulesTest {
         assertThat(judge("DE-HH").state()).isEqualTo(VerdictState.SOLD);
     }
 
-    private static ShownPart part(ShownPart.Condition condition) {
-        return new ShownPart("Cell", 1, new ShownPart.BuiltIn(1, 1), ShownPart.Maker.BRAND, condition);
+    private static PublicPartView part(PublicPartView.Condition condition) {
+        return new PublicPartView("Cell", 1, new PublicPartView.BuiltIn(1, 1), PublicPartView.Maker.BRAND, condition);
     }
 
     @Test
@@ -339,7 +339,7 @@ class VerdictRulesTest {
                 doubted,
                 "Gift set",
                 false,
-                ItemLabel.NONE,
+                ExpectedLabelContent.NONE,
                 record,
                 SealStatus.UNWATCHED);
         return VerdictRules.of(facts, CheckLocation.named(region));

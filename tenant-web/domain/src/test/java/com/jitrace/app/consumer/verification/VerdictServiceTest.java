@@ -3,7 +3,7 @@ package com.jitrace.app.consumer.verification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
-import com.jitrace.app.consumer.scananalysis.CodeMark;
+import com.jitrace.app.consumer.scananalysis.CodeCopyMark;
 import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.movement.MovementService;
@@ -71,20 +71,20 @@ class VerdictServiceTest {
     @Test
     void thePageFollowsTheBrandsMarkBeforeAndAfterTheSale() {
         for (int item : List.of(2, 11)) {
-            mark(item, CodeMark.COPIED);
+            mark(item, CodeCopyMark.COPIED);
             assertThat(check(item, 1, "US-NY").colour()).isEqualTo("red");
             assertThat(check(item, 1, "").headline()).endsWith("has found that this code was copied.");
 
-            mark(item, CodeMark.SHOWN_IN_PUBLIC);
+            mark(item, CodeCopyMark.SHOWN_IN_PUBLIC);
             assertThat(check(item, 1, "FR-ARA").colour()).isEqualTo("grey");
             assertThat(check(item, 1, "US-NY").advice()).contains("proves nothing");
 
-            mark(item, CodeMark.EXPLAINED);
+            mark(item, CodeCopyMark.EXPLAINED);
             assertThat(check(item, 1, "").isReassuring()).isTrue();
         }
     }
 
-    private static void mark(int item, CodeMark mark) {
+    private static void mark(int item, CodeCopyMark mark) {
         APPLICATION.the(Databases.class).inTransaction(BOTTLES.brand().id(), () -> {
             APPLICATION
                     .the(CheckHistoryRepository.class)

@@ -62,10 +62,10 @@ class SendingToChatsTest {
             APPLICATION
                     .the(NotificationCreator.class)
                     .send(BRAND.id(), event, STAFF.get("quality.told", "Kugel · L7", LINK));
-            pass(ChatAccess.PAUSE);
+            pass(ChatCredentials.PAUSE);
         }
         assertThat(chat.take()).containsExactly("[JiTrace] 供应商的质量通知：Kugel · L7\n" + site + LINK);
-        assertThat(states()).containsExactly(LoggedMessage.State.DELIVERED);
+        assertThat(states()).containsExactly(WebhookLogEntry.State.DELIVERED);
     }
 
     @ParameterizedTest
@@ -91,7 +91,7 @@ class SendingToChatsTest {
         WebhookAttempt refused = log().getFirst().attempts().getFirst();
         assertThat(refused.succeeded()).isFalse();
         assertThat(refused.answer()).contains("…").doesNotContain(TestChat.TOKEN);
-        assertThat(states()).containsExactly(LoggedMessage.State.PENDING);
+        assertThat(states()).containsExactly(WebhookLogEntry.State.PENDING);
 
         APPLICATION.clock().move(Duration.ofHours(2));
         assertThat(asAdmin(() -> webhookService.change(id, form(chat, chat.url(), Language.ENGLISH))))
@@ -122,15 +122,15 @@ class SendingToChatsTest {
                 IntStream.range(0, 40).mapToObj(lot -> "批号<" + lot + "号").toList();
         lots.forEach(SendingToChatsTest::tell);
         APPLICATION.sendWebhooks();
-        pass(ChatAccess.PAUSE.minusMillis(1));
+        pass(ChatCredentials.PAUSE.minusMillis(1));
         assertThat(chat.calls()).isEqualTo(1);
         for (int turn = 0; turn < 4; turn++) {
-            pass(ChatAccess.PAUSE);
+            pass(ChatCredentials.PAUSE);
         }
         List<String> messages = chat.take();
         assertThat(messages).hasSizeBetween(2, 4).hasSize(chat.calls());
         assertThat(String.join("", messages).replace('＜', '<')).containsSubsequence(lots);
-        assertThat(states()).hasSize(40).containsOnly(LoggedMessage.State.DELIVERED);
+        assertThat(states()).hasSize(40).containsOnly(WebhookLogEntry.State.DELIVERED);
     }
 
     @Test
@@ -154,7 +154,7 @@ class SendingToChatsTest {
         tell("quality");
         send(STAFF.get("despatch.differs", "DN-1", LINK));
         APPLICATION.sendWebhooks();
-        assertThat(log()).extracting(LoggedMessage::type).containsExactly("despatch.differs", "quality.told");
+        assertThat(log()).extracting(WebhookLogEntry::type).containsExactly("despatch.differs", "quality.told");
         assertThat(all.take()).hasSize(1);
         assertThat(supply.take()).containsExactly("[JiTrace] Goods and data of despatch DN-1 differ.\n" + site + LINK);
     }
@@ -171,7 +171,7 @@ class SendingToChatsTest {
         });
         APPLICATION.deliverEvents();
         APPLICATION.sendWebhooks();
-        pass(ChatAccess.PAUSE);
+        pass(ChatCredentials.PAUSE);
         assertThat(String.join("\n", chat.take()))
                 .contains(
                         "[JiTrace] Critical: Quality notice from a supplier: Kugel · L9",
@@ -246,14 +246,14 @@ class SendingToChatsTest {
                 .orElseThrow();
     }
 
-    private List<LoggedMessage> log() {
+    private List<WebhookLogEntry> log() {
         return asAdmin(() -> webhookLogService
                 .log(id, Optional.empty(), ListQuery.FIRST_PAGE)
                 .rows());
     }
 
-    private List<LoggedMessage.State> states() {
-        return log().stream().map(LoggedMessage::state).toList();
+    private List<WebhookLogEntry.State> states() {
+        return log().stream().map(WebhookLogEntry::state).toList();
     }
 
     private static void tell(String about) {

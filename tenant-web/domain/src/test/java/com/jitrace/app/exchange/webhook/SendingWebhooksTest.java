@@ -8,7 +8,7 @@ import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.PasswordLinkService;
 import com.jitrace.app.organisation.account.PasswordResetService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.event.EventPublisher;
@@ -91,7 +91,7 @@ class SendingWebhooksTest {
     void aLongerFailureSwitchesItOffAndLosesNothing() {
         receiver.answer(500);
         long first = raise();
-        pass(RetrySchedule.FAILING_MAX);
+        pass(WebhookRetrySchedule.FAILING_MAX);
         assertGoesOnAfter(Webhook.State.FAILED, first);
     }
 
@@ -103,7 +103,7 @@ class SendingWebhooksTest {
 
     @Test
     void itStopsWhenItsAdministratorIsDisabled() {
-        SignedIn leaver = BRAND.anotherPerson(Role.BRAND_ADMIN);
+        SignedInUser leaver = BRAND.anotherPerson(Role.BRAND_ADMIN);
         APPLICATION.as(leaver, () -> webhookService.switchOn(hook.id()));
         asAdmin(() -> APPLICATION.the(TeamService.class).disable(leaver.accountId()));
         long alert = raise();
@@ -113,7 +113,7 @@ class SendingWebhooksTest {
 
     @Test
     void itStopsWhenItsAccountIsTakenBackFromAnIntruder() {
-        SignedIn robbed = BRAND.anotherPerson(Role.BRAND_ADMIN);
+        SignedInUser robbed = BRAND.anotherPerson(Role.BRAND_ADMIN);
         APPLICATION.as(robbed, () -> webhookService.switchOn(hook.id()));
         pass(Duration.ofSeconds(1));
         var link = (PasswordResetService.Link)
@@ -152,7 +152,7 @@ class SendingWebhooksTest {
             delimiter = '|',
             value = {"Thu, 01 Jan 1970 00:10:00 GMT|600", "999999999|86400", "soon|1"})
     void retryAfterIsReadWithinBounds(String header, long seconds) {
-        assertThat(RetrySchedule.ofReceiver(503, Optional.of(header), 0, Instant.EPOCH))
+        assertThat(WebhookRetrySchedule.ofReceiver(503, Optional.of(header), 0, Instant.EPOCH))
                 .hasSeconds(seconds);
     }
 
@@ -210,7 +210,8 @@ class SendingWebhooksTest {
 
     @Test
     void aQueuedMessageOutlivesACrashOfItsSender() {
-        NewMessage message = new NewMessage("query.result", "1", "<a/>", Map.of("content-type", "application/xml"));
+        NewWebhookMessage message =
+                new NewWebhookMessage("query.result", "1", "<a/>", Map.of("content-type", "application/xml"));
         WebhookMessageQueue webhookMessageQueue = APPLICATION.the(WebhookMessageQueue.class);
         databases.inTransaction(BRAND.id(), () -> webhookMessageQueue.add(hook.id(), message));
         assertThatThrownBy(() -> APPLICATION.the(WebhookMessageSender.class).sendNext(BRAND.id(), hook.id(), () -> {

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.DirectImportService;
-import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.NamedChoices;
+import com.jitrace.app.table.NamedColumnChoices;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -28,7 +28,7 @@ class CatalogueFileTest {
             TestChannel.of("Catalogued wine").brand();
 
     /** G1, G2 and G3 stand for new GTINs of the brand. */
-    private static FileCheck read(String text) {
+    private static ImportFileCheck read(String text) {
         String own = Pattern.compile("G(\\d)")
                 .matcher(text)
                 .replaceAll(mark -> BRAND.gtin(4_100 + Integer.parseInt(mark.group(1))));
@@ -38,12 +38,12 @@ class CatalogueFileTest {
                         .the(DirectImportService.class)
                         .dryRun(
                                 new DirectImportService.FileRequest(
-                                        CatalogueImporter.KIND, ImportOptions.NONE, NamedChoices.NONE),
+                                        CatalogueImporter.KIND, ImportOptions.NONE, NamedColumnChoices.NONE),
                                 own.getBytes(StandardCharsets.UTF_8),
-                                new FileCheck.Window(0, 10)));
+                                new ImportFileCheck.Window(0, 10)));
     }
 
-    private static List<String> products(FileCheck check) {
+    private static List<String> products(ImportFileCheck check) {
         assertThat(check.faults()).isEmpty();
         return check.shown().stream()
                 .map(row -> row.change().values().stream()
@@ -97,7 +97,7 @@ class CatalogueFileTest {
 
     @Test
     void variantsOfShopifyGetTheirProductsWordsWithoutHtml() {
-        FileCheck check = read("""
+        ImportFileCheck check = read("""
                 Handle,Title,Body (HTML),Option1 Name,Option1 Value,Variant Barcode,Image Src,Status
                 red,Valley red,<p>Aged in <b>oak</b> &amp; steel</p><ul><li>dry</li></ul><script>x()</script>,Size,750 ml,'G1,a.jpg,active
                 red,,,,1.5 l,'G2,,
@@ -109,7 +109,7 @@ class CatalogueFileTest {
                         "2 Valley red, 750 ml|Aged in oak & steel\ndry",
                         "3 Valley red, 1.5 l|Aged in oak & steel\ndry",
                         "5 Hill white");
-        assertThat(check.notes()).contains(Sentence.of("table.shop-left-out", 1));
+        assertThat(check.notes()).contains(LocalisableMessage.of("table.shop-left-out", 1));
     }
 
     @Test
@@ -123,8 +123,8 @@ class CatalogueFileTest {
 
     @Test
     void inAnotherCatalogueTagsStayWithANote() {
-        FileCheck check = read("gtin,name,title,description\nG1,Red,Other,<p>Dry</p>\n");
+        ImportFileCheck check = read("gtin,name,title,description\nG1,Red,Other,<p>Dry</p>\n");
         assertThat(products(check)).containsExactly("2 Red|<p>Dry</p>");
-        assertThat(check.notes()).contains(Sentence.of("table.tags", 2));
+        assertThat(check.notes()).contains(LocalisableMessage.of("table.tags", 2));
     }
 }

@@ -33,10 +33,10 @@ class CodeAccessTest {
 
     @Test
     void noOtherClassCanTurnANumberIntoACode() {
-        assertThat(Modifier.isPublic(BatchCodes.class.getModifiers())).isFalse();
-        assertThat(naming("new BatchCodes(")).containsExactlyInAnyOrder("CodeIssueJob", "BatchCache");
+        assertThat(Modifier.isPublic(BatchCodeGenerator.class.getModifiers())).isFalse();
+        assertThat(naming("new BatchCodeGenerator(")).containsExactlyInAnyOrder("CodeIssueJob", "BatchCache");
         assertThat(naming(".unwrapBatchKey(")).containsExactlyInAnyOrder("CodeIssueJob", "BatchCache");
-        assertThat(naming("BatchCache")).containsExactlyInAnyOrder("CodeLookup", "BatchCache", "CodeRevealService");
+        assertThat(naming(" BatchCache")).containsExactlyInAnyOrder("CodeLookup", "BatchCache", "CodeRevealService");
         assertThat(SOURCES.get("CodeLookup")).doesNotContainPattern("\\.code\\(\\w|newCodes");
     }
 

@@ -18,8 +18,8 @@ class CodeVectorsTest {
     private static final String GTIN = "09506000134352";
     private static final int SMALL = 150;
 
-    private static BatchCodes batch(int count) {
-        return new BatchCodes(REF, new Gtin(GTIN), count, key());
+    private static BatchCodeGenerator batch(int count) {
+        return new BatchCodeGenerator(REF, new Gtin(GTIN), count, key());
     }
 
     private static byte[] key() {
@@ -33,11 +33,11 @@ class CodeVectorsTest {
     @Test
     void codesSaltsCommitmentsAndTheBatchRoot() throws Exception {
         Path file = Path.of(System.getProperty("jitrace.root", ".."), "docs/spec/vectors/codes.json");
-        BatchCodes largest = batch(BatchCodes.COUNT_MAX);
-        String codes = IntStream.of(0, 1, 2, 9_999_999, BatchCodes.COUNT_MAX - 1)
+        BatchCodeGenerator largest = batch(BatchCodeGenerator.COUNT_MAX);
+        String codes = IntStream.of(0, 1, 2, 9_999_999, BatchCodeGenerator.COUNT_MAX - 1)
                 .mapToObj(i -> "    " + code(largest, i))
                 .collect(Collectors.joining(",\n"));
-        BatchCodes small = batch(SMALL);
+        BatchCodeGenerator small = batch(SMALL);
         CommitmentTree tree = CommitmentTree.over(SMALL, small::commitment);
         String proofs = IntStream.of(0, 63, 64, SMALL - 1)
                 .mapToObj(
@@ -53,7 +53,7 @@ class CodeVectorsTest {
         assertThat(Files.readString(file)).isEqualTo(text);
     }
 
-    private static String code(BatchCodes batch, int index) {
+    private static String code(BatchCodeGenerator batch, int index) {
         return "{\"code\":\"" + batch.code(index) + "\",\"commitment\":\""
                 + HexFormat.of().formatHex(batch.commitment(index)) + "\",\"index\":" + index + ",\"inner\":\""
                 + batch.inner(index) + "\",\"salt\":\"" + HexFormat.of().formatHex(batch.salt(index)) + "\"}";

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 
 class CommitmentHasherTest {
     private static final int COUNT = 5_003;
-    private static final Supplier<BatchCodes> CODES =
-            () -> new BatchCodes("7F3KQ", new Gtin("09506000134352"), COUNT, new byte[32]);
+    private static final Supplier<BatchCodeGenerator> CODES =
+            () -> new BatchCodeGenerator("7F3KQ", new Gtin("09506000134352"), COUNT, new byte[32]);
 
     @Test
     void severalThreadsComputeTheSameTreeAsOne() throws InterruptedException {
@@ -24,7 +24,7 @@ class CommitmentHasherTest {
 
     @Test
     void whatAThreadFailsOverIsNotATree() {
-        Supplier<BatchCodes> broken = () -> {
+        Supplier<BatchCodeGenerator> broken = () -> {
             throw new IllegalArgumentException("no key");
         };
         assertThatIllegalStateException().isThrownBy(() -> CommitmentHasher.tree(broken, COUNT, 2, hashed -> {}));

@@ -32,12 +32,12 @@ class InventedCodesIT {
     }
 
     /** The largest possible batch, which accepts the most codes. */
-    private static BatchCodes batch() {
+    private static BatchCodeGenerator batch() {
         byte[] key = new byte[32];
         for (int i = 0; i < key.length; i++) {
             key[i] = (byte) i;
         }
-        return new BatchCodes(REF, new Gtin("09506000134352"), BatchCodes.COUNT_MAX, key);
+        return new BatchCodeGenerator(REF, new Gtin("09506000134352"), BatchCodeGenerator.COUNT_MAX, key);
     }
 
     private static Tried onAllThreads(IntFunction<Callable<Tried>> parts) throws Exception {
@@ -72,7 +72,7 @@ class InventedCodesIT {
     }
 
     private static Tried invented(int part) {
-        BatchCodes batch = batch();
+        BatchCodeGenerator batch = batch();
         SplittableRandom random = new SplittableRandom(SEED + part);
         long accepted = 0;
         StringBuilder text = new StringBuilder(Code.LENGTH);

@@ -3,10 +3,10 @@ package com.jitrace.app.goods.custody;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.expected.ExpectedGoods;
-import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Correct;
@@ -97,7 +97,7 @@ class CustodyCheckTest {
         assertThat(shop(Act.RECEIVE, 0, 0)).containsExactly("T2B75/0 COMES_PACKED " + PALLET);
         assertThat(shop().unit(Act.RECEIVE, CASE, "", () -> false))
                 .map(BlockedGoods::why)
-                .contains(BlockReason.PACKED);
+                .contains(MovementBlockReason.PACKED);
         assertThat(shop().unit(Act.RECEIVE, PALLET, "", () -> false)).isEmpty();
         on(SHOP, new Receive(Goods.unit(PALLET), HERE));
         assertThat(shop(Act.SELL, 0, 0)).isEmpty();
@@ -148,7 +148,7 @@ class CustodyCheckTest {
     }
 
     private void know(int first, int last, ItemState state) {
-        goods.know(REF, List.of(new Run(first, last, state)));
+        goods.know(REF, List.of(new ItemStateRun(first, last, state)));
     }
 
     private void on(String author, Statement statement) {

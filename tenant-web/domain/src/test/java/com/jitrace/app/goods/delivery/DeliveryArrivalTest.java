@@ -3,8 +3,8 @@ package com.jitrace.app.goods.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.delivery.DeliveryArrival.Coming;
-import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +15,7 @@ class DeliveryArrivalTest {
     /** The chain does not allow taking a piece out of a unit that is under way. */
     @Test
     void aPieceOfAUnitBringsTheWholeUnitIn() {
-        DeliveryArrival arrival = DeliveryArrival.of(COMING, Pieces.of("7F3KQ", 8, 14));
+        DeliveryArrival arrival = DeliveryArrival.of(COMING, ItemSet.of("7F3KQ", 8, 14));
         assertThat(arrival.loose().stretches()).containsExactly(coming(8, 9, "").pieces());
         assertThat(arrival.units()).containsExactly("case1");
         assertThat(arrival.inUnits().stretches())
@@ -24,12 +24,12 @@ class DeliveryArrivalTest {
 
     @Test
     void aUnitOfWhichNothingCameStaysUnderWay() {
-        DeliveryArrival arrival = DeliveryArrival.of(COMING, Pieces.of("7F3KQ", 0, 9));
+        DeliveryArrival arrival = DeliveryArrival.of(COMING, ItemSet.of("7F3KQ", 0, 9));
         assertThat(arrival.units()).isEmpty();
         assertThat(arrival.inUnits().isEmpty()).isTrue();
     }
 
     private static Coming coming(int first, int last, String unit) {
-        return new Coming(new Pieces.Stretch("7F3KQ", new Run.Span(first, last)), unit);
+        return new Coming(new ItemSet.Stretch("7F3KQ", new ItemStateRun.Span(first, last)), unit);
     }
 }

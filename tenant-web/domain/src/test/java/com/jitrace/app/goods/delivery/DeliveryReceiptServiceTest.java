@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.PackGoods;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import java.util.List;
@@ -20,7 +20,7 @@ class DeliveryReceiptServiceTest {
     @Test
     void aCaseThatIsNotOnItsPalletIsReportedAsMissing() {
         List<String> cases = List.of(pack(wine.items(0, 1)), pack(wine.items(2, 3)), pack(wine.items(4, 5)));
-        pack(new Selection.Codes(cases));
+        pack(new GoodsSelection.Codes(cases));
         wine.ship(wine.items(0, 5));
         DeliveryReceiptService.Count count =
                 new DeliveryReceiptService.Count(cases.subList(0, 2), List.of(), List.of(), false);
@@ -32,7 +32,7 @@ class DeliveryReceiptServiceTest {
         assertThat(received.reported()).isEqualTo(2);
     }
 
-    private String pack(Selection contents) {
+    private String pack(GoodsSelection contents) {
         RecordingResult packed = wine.asBrand(() -> APPLICATION
                 .the(MovementService.class)
                 .record(new PackGoods(contents, Optional.empty(), Optional.empty(), Optional.empty())));

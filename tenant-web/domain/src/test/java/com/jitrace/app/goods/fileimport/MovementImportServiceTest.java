@@ -12,9 +12,9 @@ import com.jitrace.app.goods.movement.command.PackGoods;
 import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.ResolvedSelection;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.governance.AuthorisationService;
@@ -28,7 +28,7 @@ import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.Act;
 import java.io.IOException;
@@ -107,9 +107,9 @@ class MovementImportServiceTest {
         assertThat(wine.asShop(() -> read("sell", "code,region\n" + wine.code(1) + ",DE-HH"))
                         .check()
                         .notes())
-                .contains(Sentence.of("table.opened", one));
+                .contains(LocalisableMessage.of("table.opened", one));
         assertThat(wine.asShop(() -> recorded("sell", sale))).isEqualTo(6);
-        wine.sell(new Selection.Codes(List.of(other, wine.code(7))));
+        wine.sell(new GoodsSelection.Codes(List.of(other, wine.code(7))));
         assertThat(List.of(0, 5, 6, 11, 12))
                 .map(index -> status(wine, wine.ref(), index))
                 .containsExactly("sold", "sold", "sold", "sold", "released");
@@ -164,11 +164,11 @@ class MovementImportServiceTest {
                 .the(SelectionResolver.class)
                 .asItems(
                         brand,
-                        new Selection.Codes(IntStream.range(0, 4_200)
+                        new GoodsSelection.Codes(IntStream.range(0, 4_200)
                                 .mapToObj(i -> codes.get(2 * i).value())
                                 .toList()));
         assertThat(some.refusals()).isEmpty();
-        assertThat(some.shares()).extracting(BrandShare::count).containsExactly(1_500, 1_500, 1_200);
+        assertThat(some.shares()).extracting(SelectionBrandShare::count).containsExactly(1_500, 1_500, 1_200);
         String swapped = codes.stream()
                 .map(Code::value)
                 .filter(code ->
@@ -177,7 +177,7 @@ class MovementImportServiceTest {
                 .findFirst()
                 .orElseThrow();
         assertThat(wine.asBrand(() -> movementService.record(
-                                new SellGoods(new Selection.Codes(List.of(swapped)), TestChannel.LYON)))
+                                new SellGoods(new GoodsSelection.Codes(List.of(swapped)), TestChannel.LYON)))
                         .toString())
                 .contains("capture.keyboard");
         assertThat(wine.asBrand(() -> read("release", "code\n" + swapped))

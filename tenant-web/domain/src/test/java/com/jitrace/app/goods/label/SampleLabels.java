@@ -75,12 +75,12 @@ final class SampleLabels {
     }
 
     /** The position is the seed of its code. */
-    static LabelItem item(int position) {
+    static LabelItemData item(int position) {
         String body = new SplittableRandom(position)
                 .ints(14, 0, 32)
                 .mapToObj(at -> "0123456789ABCDEFGHJKMNPQRSTVWXYZ".substring(at, at + 1))
                 .collect(Collectors.joining());
-        return new LabelItem(
+        return new LabelItemData(
                 "7F3KQ", position + 1, Code.withCheck("7F3KQ" + body).value(), "M4TZ9PKC01DXW");
     }
 

@@ -178,12 +178,12 @@ class ReencodedPictureTest {
 
     @Test
     void aPictureWithManyBytesAPixelIsSampledMore() {
-        assertThat(SampledPicture.step(3_072, 3_072, 3)).isEqualTo(1);
-        assertThat(SampledPicture.step(3_073, 100, 3)).isEqualTo(2);
+        assertThat(SubsampledPictureDecoder.step(3_072, 3_072, 3)).isEqualTo(1);
+        assertThat(SubsampledPictureDecoder.step(3_073, 100, 3)).isEqualTo(2);
         for (int bytesPerPixel = 1; bytesPerPixel <= 8; bytesPerPixel++) {
             for (int side = 100; side < 8_000; side += 100) {
-                long sampled = Math.ceilDiv(side, SampledPicture.step(side, side, bytesPerPixel));
-                assertThat(sampled * sampled * bytesPerPixel).isLessThanOrEqualTo(SampledPicture.BYTES_MAX);
+                long sampled = Math.ceilDiv(side, SubsampledPictureDecoder.step(side, side, bytesPerPixel));
+                assertThat(sampled * sampled * bytesPerPixel).isLessThanOrEqualTo(SubsampledPictureDecoder.BYTES_MAX);
                 assertThat(sampled).isGreaterThanOrEqualTo(Math.min(side, ReencodedPicture.SIDE_PIXELS_MAX));
             }
         }

@@ -7,9 +7,9 @@ import com.jitrace.app.goods.movement.command.CorrectRecord;
 import com.jitrace.app.goods.movement.command.MovementCommand;
 import com.jitrace.app.goods.movement.command.PackGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
-import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import java.util.List;
@@ -31,7 +31,7 @@ class CorrectionPlannerTest {
                 (RecordingResult.Waiting) record(new CorrectRecord(shipment, Optional.empty()));
 
         assertThat(partly.items()).isEqualTo(4);
-        assertThat(partly.leftOut()).containsExactly(NamedGoods.items(wine.ref(), 2, 3));
+        assertThat(partly.leftOut()).containsExactly(ItemRangeOrUnit.items(wine.ref(), 2, 3));
         assertThat(acts(0)).containsExactly("release", "ship", "correct");
         assertThat(acts(2)).containsExactly("release", "ship", "receive");
         assertThat(record(new CorrectRecord(shipment, Optional.empty())).toString())
@@ -53,7 +53,7 @@ class CorrectionPlannerTest {
                 .contains("capture.moved-on");
     }
 
-    private long ship(Selection goods) {
+    private long ship(GoodsSelection goods) {
         return ((RecordingResult.Waiting)
                         record(new ShipGoods(goods, wine.shop().party(wine.brand()), Optional.empty())))
                 .outboxIds()

@@ -8,7 +8,7 @@ import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestCodes;
@@ -54,7 +54,7 @@ class LongListsIT {
         brand.as(
                 Role.BRAND_ADMIN,
                 () -> movementService.record(
-                        new ReleaseRange(new Selection.Range(ref, 0, rows - 1), Optional.empty())));
+                        new ReleaseRange(new GoodsSelection.Range(ref, 0, rows - 1), Optional.empty())));
         application.settle();
         CodeRevealService.RevealedCodes codes = TestCodes.of(ref);
         long now = application.clock().millis();
@@ -62,7 +62,7 @@ class LongListsIT {
                 .mapToObj(row -> new Step(
                         row,
                         new Action.Sell(),
-                        Selection.Found.of(codes.item(row)),
+                        GoodsSelection.Found.of(codes.item(row)),
                         Optional.of(new PlaceInput("DE-BY", "Town " + row % 50)),
                         Optional.of(now - 1_000L * row),
                         Map.of()))

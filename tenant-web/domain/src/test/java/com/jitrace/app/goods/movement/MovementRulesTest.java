@@ -6,7 +6,7 @@ import static com.jitrace.app.testing.TestWorks.GOOD;
 import static com.jitrace.app.testing.TestWorks.PLACE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.delivery.DeliveryDecision;
+import com.jitrace.app.goods.delivery.DeliveryDiscrepancyDecision;
 import com.jitrace.app.goods.delivery.DeliveryReceiptService;
 import com.jitrace.app.goods.delivery.DeliverySettlementService;
 import com.jitrace.app.goods.fileimport.MovementImportService;
@@ -16,14 +16,14 @@ import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.assembly.AssemblyService;
-import com.jitrace.app.supply.assembly.Bill;
 import com.jitrace.app.supply.assembly.BillOfMaterialService;
+import com.jitrace.app.supply.assembly.BillOfMaterialView;
 import com.jitrace.app.supply.gate.SamplingPlan;
 import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.supply.receiving.DecidedScanQueries;
@@ -70,7 +70,7 @@ class MovementRulesTest {
     private static List<String> asked() {
         return RULE.asked().stream()
                 .map(one -> one.procedure() + " " + one.act().written() + " "
-                        + one.shares().stream().map(BrandShare::count).toList())
+                        + one.shares().stream().map(SelectionBrandShare::count).toList())
                 .distinct()
                 .toList();
     }
@@ -101,8 +101,8 @@ class MovementRulesTest {
                 .findFirst()
                 .orElseThrow()
                 .report();
-        Supplier<DeliverySettlementService.Settlement> sendBack =
-                () -> wine.asShop(() -> deliverySettlementService.settle(report, DeliveryDecision.SEND_BACK, HAMBURG));
+        Supplier<DeliverySettlementService.Settlement> sendBack = () -> wine.asShop(
+                () -> deliverySettlementService.settle(report, DeliveryDiscrepancyDecision.SEND_BACK, HAMBURG));
         assertThat(refused(wine.shop(), "SETTLEMENT ship [1]", sendBack))
                 .isEqualTo(new DeliverySettlementService.NotSettled(REFUSAL));
         assertThat(sendBack.get()).isInstanceOf(DeliverySettlementService.Settled.class);
@@ -220,8 +220,8 @@ class MovementRulesTest {
         String code = WORKS.codes(WORKS.maker.codes(brake, 1), 1).getFirst();
         WORKS.admin(
                 BillOfMaterialService.class,
-                billOfMaterialService ->
-                        billOfMaterialService.save(brake, List.of(new Bill.Line(WORKS.seal, 2, TracingMode.LOT))));
+                billOfMaterialService -> billOfMaterialService.save(
+                        brake, List.of(new BillOfMaterialView.Line(WORKS.seal, 2, TracingMode.LOT))));
         WORKS.settle();
         AssemblyService.Scanned bench =
                 new AssemblyService.Scanned(code, List.of(), List.of(new AssemblyRecorder.Amount("L-7", 2)));

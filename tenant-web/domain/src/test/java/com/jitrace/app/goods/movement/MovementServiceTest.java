@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.movement.command.SellGoods;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
@@ -24,7 +24,7 @@ class MovementServiceTest {
         TestChannel.certified(wine.asBrand(() -> MOVEMENTS.record(sale)));
 
         assertThat(wine.asBrand(() -> MOVEMENTS.check(sale)))
-                .extracting(Refusal::code)
+                .extracting(MovementRefusal::code)
                 .containsExactly("capture.sold");
     }
 

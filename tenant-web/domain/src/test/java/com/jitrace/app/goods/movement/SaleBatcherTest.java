@@ -7,22 +7,22 @@ import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.goods.movement.command.SellGoods;
-import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.limit.group.GroupCommit;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.idempotency.IdempotencyKeyService;
-import com.jitrace.app.organisation.idempotency.KeyState;
-import com.jitrace.app.organisation.idempotency.KeyedAnswer;
-import com.jitrace.app.organisation.idempotency.KeyedAnswerRepository;
-import com.jitrace.app.organisation.idempotency.KeyedAttempt;
+import com.jitrace.app.organisation.idempotency.IdempotencyKeyState;
+import com.jitrace.app.organisation.idempotency.IdempotentAnswer;
+import com.jitrace.app.organisation.idempotency.IdempotentAnswerRepository;
+import com.jitrace.app.organisation.idempotency.IdempotentAttempt;
 import com.jitrace.app.organisation.idempotency.KeyedRequest;
-import com.jitrace.app.organisation.idempotency.StoredAnswer;
+import com.jitrace.app.organisation.idempotency.StoredIdempotentAnswer;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.LateCommit;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -68,7 +68,7 @@ class SaleBatcherTest {
     /** The shop has the items 0 to 49, and the brand 50 to 59. */
     private final TestChannel channel = TestChannel.of("Busy");
 
-    private final SignedIn till = channel.shop().person(Role.DISTRIBUTOR);
+    private final SignedInUser till = channel.shop().person(Role.DISTRIBUTOR);
     private final List<Integer> soldAlone = new CopyOnWriteArrayList<>();
     private final SaleBatcher saleBatcher = new SaleBatcher(
             DATABASES,
@@ -76,12 +76,12 @@ class SaleBatcherTest {
             APPLICATION.the(StepWriter.class),
             APPLICATION.the(MovementPlanner.class),
             APPLICATION.the(CurrentUser.class),
-            APPLICATION.the(KeyedAnswerRepository.class),
+            APPLICATION.the(IdempotentAnswerRepository.class),
             Duration.ofHours(1));
 
     /** @param key its idempotency key, or "" */
-    private record Sale(SignedIn who, int item, PlaceInput where, boolean byNumber, String key) {
-        Sale(SignedIn who, int item, PlaceInput where) {
+    private record Sale(SignedInUser who, int item, PlaceInput where, boolean byNumber, String key) {
+        Sale(SignedInUser who, int item, PlaceInput where) {
             this(who, item, where, false, "");
         }
 
@@ -112,7 +112,7 @@ class SaleBatcherTest {
     @Tag("mysql")
     @Tag("always")
     void eachSaleOfAGroupIsADecisionOfItsOwnUserWithItsOwnCity() {
-        SignedIn other = channel.shop().anotherPerson(Role.DISTRIBUTOR);
+        SignedInUser other = channel.shop().anotherPerson(Role.DISTRIBUTOR);
 
         List<RecordingResult> results = sell(sale(3), new Sale(other, 4, HAMBURG), new Sale(till, 30, MUNICH));
         APPLICATION.settle();
@@ -136,7 +136,7 @@ class SaleBatcherTest {
 
         // a second commit of the group would fail
         List<RecordingResult> results =
-                new Crash(2, Set.of("SaleBatcher.together", "KeyedAttempt.finish")).during(() -> sell(all));
+                new Crash(2, Set.of("SaleBatcher.together", "IdempotentAttempt.finish")).during(() -> sell(all));
 
         assertThat(soldAlone).isEmpty();
         assertThat(results.stream()
@@ -184,15 +184,15 @@ class SaleBatcherTest {
         APPLICATION.settle();
 
         assertThat(results.stream().map(SaleBatcherTest::refusal))
-                .containsExactly(BlockReason.NOT_HELD.code(), "", BlockReason.SOLD.code(), "");
+                .containsExactly(MovementBlockReason.NOT_HELD.code(), "", MovementBlockReason.SOLD.code(), "");
         assertThat(soldAlone).containsExactlyInAnyOrder(55, 1);
         assertThat(verdict(2).state()).isEqualTo(VerdictState.SOLD);
     }
 
     @Test
     void aUserDoesNotGetTheRolesOfAnother() {
-        SignedIn seller = channel.brand().person(Role.BRAND_USER);
-        SignedIn forOtherBrands = channel.brand().person(Role.DISTRIBUTOR);
+        SignedInUser seller = channel.brand().person(Role.BRAND_USER);
+        SignedInUser forOtherBrands = channel.brand().person(Role.DISTRIBUTOR);
 
         List<RecordingResult> results = sell(
                 new Sale(seller, 50, HAMBURG), new Sale(forOtherBrands, 51, HAMBURG), new Sale(seller, 52, HAMBURG));
@@ -287,7 +287,7 @@ class SaleBatcherTest {
     private List<CompletableFuture<RecordingResult>> start(
             UnaryOperator<Supplier<RecordingResult>> around, Sale... all) {
         CompletableFuture<Boolean> allArrived = new CompletableFuture<>();
-        SignedIn first = all[0].who();
+        SignedInUser first = all[0].who();
         Sale earlier =
                 new Sale(first, first.organisation().equals(till.organisation()) ? 49 : 59, HAMBURG, false, key());
         List<CompletableFuture<RecordingResult>> results = new ArrayList<>();
@@ -307,7 +307,7 @@ class SaleBatcherTest {
             UnaryOperator<Supplier<RecordingResult>> around,
             Sale sale,
             Supplier<RecordingResult> alone,
-            Function<RecordingResult.Waiting, StoredAnswer> answer) {
+            Function<RecordingResult.Waiting, StoredIdempotentAnswer> answer) {
         SellGoods command = command(sale);
         return WaitingThreads.startUntilParkedIn(GroupCommit.class, () -> {
             try (TestApplication.Request request = APPLICATION.request()) {
@@ -317,9 +317,10 @@ class SaleBatcherTest {
                                     () -> saleBatcher.record(sale.who(), command, Map.of(), Optional.empty(), alone))
                             .get();
                 }
-                try (KeyedAttempt attempt = ((KeyState.Unused) KEYS.openUnread(sale.request())).attempt()) {
+                try (IdempotentAttempt attempt =
+                        ((IdempotencyKeyState.Unused) KEYS.openUnread(sale.request())).attempt()) {
                     RecordingResult recorded = saleBatcher.record(
-                            sale.who(), command, Map.of(), Optional.of(new KeyedAnswer<>(attempt, answer)), alone);
+                            sale.who(), command, Map.of(), Optional.of(new IdempotentAnswer<>(attempt, answer)), alone);
                     if (recorded instanceof RecordingResult.Waiting waiting) {
                         attempt.finish(answer.apply(waiting));
                     }
@@ -329,13 +330,14 @@ class SaleBatcherTest {
         });
     }
 
-    private static StoredAnswer answer(RecordingResult.Waiting recorded) {
-        return new StoredAnswer(202, Optional.of(recorded.outboxIds().toString()), Optional.empty(), new byte[0]);
+    private static StoredIdempotentAnswer answer(RecordingResult.Waiting recorded) {
+        return new StoredIdempotentAnswer(
+                202, Optional.of(recorded.outboxIds().toString()), Optional.empty(), new byte[0]);
     }
 
     /** The ids that its stored answer names, or "". */
     private static String storedAnswer(Sale sale) {
-        return KEYS.stored(sale.request()) instanceof KeyState.Answered(StoredAnswer answer)
+        return KEYS.stored(sale.request()) instanceof IdempotencyKeyState.Answered(StoredIdempotentAnswer answer)
                 ? answer.location().orElseThrow()
                 : "";
     }
@@ -356,8 +358,8 @@ class SaleBatcherTest {
     private SellGoods command(Sale sale) {
         return new SellGoods(
                 sale.byNumber()
-                        ? new Selection.Range(channel.ref(), sale.item(), sale.item())
-                        : new Selection.Codes(List.of(channel.code(sale.item()))),
+                        ? new GoodsSelection.Range(channel.ref(), sale.item(), sale.item())
+                        : new GoodsSelection.Codes(List.of(channel.code(sale.item()))),
                 sale.where());
     }
 
@@ -372,7 +374,7 @@ class SaleBatcherTest {
     }
 
     private static String refusal(RecordingResult recorded) {
-        return recorded instanceof RecordingResult.NotRecorded(List<Refusal> refusals)
+        return recorded instanceof RecordingResult.NotRecorded(List<MovementRefusal> refusals)
                 ? refusals.getFirst().code()
                 : "";
     }

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.movement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.movement.command.PackGoods;
 import com.jitrace.app.goods.movement.command.ReleaseAndPackGoods;
@@ -10,7 +10,7 @@ import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -86,12 +86,12 @@ class StepListsTest {
         for (int row = 1; row <= STEPS; row++) {
             int first = 50 + chance.nextInt(20);
             boolean byCase = chance.nextInt(3) == 0;
-            Selection goods = byCase
-                    ? Selection.Found.ofUnit(unit.apply(chance.nextInt(CASES + 1)))
+            GoodsSelection goods = byCase
+                    ? GoodsSelection.Found.ofUnit(unit.apply(chance.nextInt(CASES + 1)))
                     : wine.items(first, first + chance.nextInt(2));
             String around = unit.apply(byCase ? CASES : first % CASES);
             Action action = switch (chance.nextInt(12)) {
-                case 0, 1 -> Action.Release.of("L-9", LotDays.NONE);
+                case 0, 1 -> Action.Release.of("L-9", LotDates.NONE);
                 case 2, 3 -> new Action.Unpack(around);
                 case 4 -> new Action.Sell();
                 case 5, 6 -> new Action.Return();
@@ -136,7 +136,7 @@ class StepListsTest {
         String gtin = read(wine, Sql.of("SELECT gtin FROM product WHERE id = ?", wine.product()))
                 .getFirst();
         String printed = "(01)" + gtin + "(17)390131(10)B20(21)";
-        Selection scans = new Selection.Codes(
+        GoodsSelection scans = new GoodsSelection.Codes(
                 List.of(printed + wine.code(60), printed + wine.code(61), wine.code(62), wine.code(0)));
 
         TestChannel.certified(wine.asBrand(() -> MOVEMENTS.record(
@@ -168,9 +168,9 @@ class StepListsTest {
                 item -> Sscc.withCheck("3401234589%07d".formatted(item)).value();
         List<Step> steps = Stream.<IntFunction<Step>>of(
                         item -> new Step(
-                                item, Action.Release.of(TestChannel.LOT, LotDays.NONE), wine.items(item, item), LYON),
+                                item, Action.Release.of(TestChannel.LOT, LotDates.NONE), wine.items(item, item), LYON),
                         item -> new Step(item, Action.Pack.into(box.apply(item)), wine.items(item, item), LYON),
-                        item -> new Step(item, new Action.Sell(), Selection.Found.ofUnit(box.apply(item)), LYON))
+                        item -> new Step(item, new Action.Sell(), GoodsSelection.Found.ofUnit(box.apply(item)), LYON))
                 .flatMap(step -> IntStream.range(first, end).mapToObj(step))
                 .toList();
         long statements = APPLICATION

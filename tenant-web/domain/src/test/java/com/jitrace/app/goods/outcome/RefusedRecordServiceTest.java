@@ -22,11 +22,11 @@ class RefusedRecordServiceTest {
     @Test
     void theGoodsOfTheRefusedEntryAreNamedWithWhatWasFound() {
         assertThat(RefusedRecordService.said("entry 0: an item is issued, not released", STATEMENTS))
-                .contains(new RefusedRecordService.Said(Finding.ISSUED, NamedGoods.items("T2B75", 12, 59), true));
+                .contains(new RefusedRecordService.Said(Finding.ISSUED, ItemRangeOrUnit.items("T2B75", 12, 59), true));
         assertThat(RefusedRecordService.said("entry 1: an item is released, not sold", STATEMENTS))
-                .contains(new RefusedRecordService.Said(Finding.NOT_SOLD, NamedGoods.items("T2B75", 7, 7), false));
+                .contains(new RefusedRecordService.Said(Finding.NOT_SOLD, ItemRangeOrUnit.items("T2B75", 7, 7), false));
         assertThat(RefusedRecordService.said("entry 2: unit " + ID + " is inside another", STATEMENTS))
-                .contains(new RefusedRecordService.Said(Finding.PACKED, NamedGoods.unit(ID), false));
+                .contains(new RefusedRecordService.Said(Finding.PACKED, ItemRangeOrUnit.unit(ID), false));
     }
 
     @Test

@@ -3,9 +3,9 @@ package com.jitrace.app.goods.packing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordedGoodsService;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.insight.stock.UnitListQueries;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -22,7 +22,7 @@ class CasePackingServiceTest {
 
     private final TestChannel wine = TestChannel.of("Wine off the line");
 
-    private CasePackingService.Outcome pack(Selection.Range items, int each, boolean pallet) {
+    private CasePackingService.Outcome pack(GoodsSelection.Range items, int each, boolean pallet) {
         return wine.asBrand(() -> APPLICATION
                 .the(CasePackingService.class)
                 .pack(new CasePackingService.Line(items, "", each, pallet), Optional.of(TestChannel.LYON)));
@@ -36,7 +36,8 @@ class CasePackingServiceTest {
     void aHundredCasesAndTheirPalletAreOneRecordThatNamesThePallet() {
         String ref = wine.brand().codes(wine.product(), 600);
 
-        CasePackingService.Packed packed = (CasePackingService.Packed) pack(new Selection.Range(ref, 0, 597), 6, true);
+        CasePackingService.Packed packed =
+                (CasePackingService.Packed) pack(new GoodsSelection.Range(ref, 0, 597), 6, true);
         APPLICATION.settle();
 
         assertThat(packed).isEqualTo(new CasePackingService.Packed(598, 100, packed.pallet()));
@@ -64,7 +65,7 @@ class CasePackingServiceTest {
                 wine.asBrand(() -> APPLICATION.the(CasePackingService.class).pack(line, Optional.of(TestChannel.LYON)));
 
         assertThat(stopped.refusals())
-                .extracting(Refusal::code)
+                .extracting(MovementRefusal::code)
                 .containsExactly("capture.released", "cases.lot-too-late");
     }
 
@@ -76,7 +77,7 @@ class CasePackingServiceTest {
         CasePackingService.Stopped stopped = (CasePackingService.Stopped) pack(wine.items(0, 17), 6, true);
 
         assertThat(stopped.refusals())
-                .extracting(Refusal::subject, Refusal::code)
+                .extracting(MovementRefusal::subject, MovementRefusal::code)
                 .containsExactly(tuple(wine.ref() + "/6-11", "capture.packed"));
         assertThat(newest(1).getFirst().id()).isEqualTo(before);
         APPLICATION.settle();

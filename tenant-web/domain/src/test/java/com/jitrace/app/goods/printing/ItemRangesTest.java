@@ -2,8 +2,8 @@ package com.jitrace.app.goods.printing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.chain.entry.Goods;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -12,10 +12,10 @@ import org.junit.jupiter.api.Test;
 class ItemRangesTest {
     @Test
     void aLargeAndScatteredSetIsStoredWholeAndDividedIntoValidEntries() {
-        Pieces items = Pieces.of("7F3KQ", 0, 250_000)
-                .or(Pieces.of(IntStream.range(0, 5_000)
+        ItemSet items = ItemSet.of("7F3KQ", 0, 250_000)
+                .or(ItemSet.of(IntStream.range(0, 5_000)
                         .map(at -> 900_000 + 3 * at)
-                        .mapToObj(first -> new Pieces.Stretch("7F3KQ", new Run.Span(first, first + 1)))
+                        .mapToObj(first -> new ItemSet.Stretch("7F3KQ", new ItemStateRun.Span(first, first + 1)))
                         .toList()));
         assertThat(ItemRanges.parse("7F3KQ", ItemRanges.text(items)).stretches())
                 .isEqualTo(items.stretches());
@@ -23,7 +23,7 @@ class ItemRangesTest {
                 .map(portion -> new Goods.Loose(portion.items()))
                 .toList();
         assertThat(entries.stream().mapToLong(Goods::touches).sum()).isEqualTo(items.count());
-        assertThat(Pieces.ofItems(entries.stream()
+        assertThat(ItemSet.ofItems(entries.stream()
                                 .flatMap(entry -> entry.items().stream())
                                 .toList())
                         .stretches())

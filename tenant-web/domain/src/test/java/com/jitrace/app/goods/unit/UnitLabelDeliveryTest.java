@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.PackGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
@@ -27,7 +27,7 @@ class UnitLabelDeliveryTest {
                 new PackGoods(wine.items(0, 5), Optional.empty(), Optional.of(SSCC), Optional.empty())));
         APPLICATION.settle();
         wine.asBrand(() -> movementService.record(
-                new ShipGoods(new Selection.OfUnit(SSCC), wine.shop().party(wine.brand()), Optional.empty())));
+                new ShipGoods(new GoodsSelection.OfUnit(SSCC), wine.shop().party(wine.brand()), Optional.empty())));
         // what a crash right after the commit leaves
         databases.of(wine.shop().id(), session -> {
             Sql.of("DELETE FROM unit_label WHERE sscc = ?", SSCC).execute(session);

@@ -13,7 +13,7 @@ import com.jitrace.app.consumer.scananalysis.CheckIncrement;
 import com.jitrace.app.consumer.scananalysis.CheckWriter;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.CountedCheck;
-import com.jitrace.app.consumer.scananalysis.ItemWay;
+import com.jitrace.app.consumer.scananalysis.ItemExpectedLocation;
 import com.jitrace.app.consumer.scananalysis.SourceNetwork;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.CorrectRecord;
@@ -25,10 +25,10 @@ import com.jitrace.app.insight.monthly.MonthlyReport.Line;
 import com.jitrace.app.insight.monthly.MonthlyReport.PartnerTrade;
 import com.jitrace.app.insight.monthly.MonthlyReport.Scans;
 import com.jitrace.app.organisation.account.AccessDeniedException;
+import com.jitrace.app.organisation.account.AccountMailSettings;
 import com.jitrace.app.organisation.account.MailPreferenceService;
-import com.jitrace.app.organisation.account.Mailbox;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.mail.MailRecipient;
 import com.jitrace.app.organisation.mail.MailWorker;
@@ -124,7 +124,8 @@ class MonthlyReportTest {
 
     private static CountedCheck check(int item, LocalDate day, CheckIncrement addition) {
         return new CountedCheck(
-                new CheckedItem(BRAND, CHANNEL.ref(), item, CHANNEL.product(), "", "released", 0, ItemWay.UNKNOWN),
+                new CheckedItem(
+                        BRAND, CHANNEL.ref(), item, CHANNEL.product(), "", "released", 0, ItemExpectedLocation.UNKNOWN),
                 day.toEpochDay(),
                 addition,
                 "",
@@ -237,7 +238,9 @@ class MonthlyReportTest {
         APPLICATION.as(colleague("no@monthly.example"), () -> {
             APPLICATION
                     .the(MailPreferenceService.class)
-                    .choose(Map.of(Mailbox.Topic.MONTHLY, Mailbox.Pace.NEVER), Language.ENGLISH);
+                    .choose(
+                            Map.of(AccountMailSettings.Topic.MONTHLY, AccountMailSettings.Pace.NEVER),
+                            Language.ENGLISH);
             return true;
         });
         MonthlyReportMailTask monthlyReportMailTask = APPLICATION.the(MonthlyReportMailTask.class);
@@ -263,7 +266,7 @@ class MonthlyReportTest {
                         .toInstant());
     }
 
-    private static SignedIn colleague(String address) throws IOException, MessagingException {
+    private static SignedInUser colleague(String address) throws IOException, MessagingException {
         CHANNEL.asBrand(() -> APPLICATION
                 .the(TeamService.class)
                 .invite(address, address, Set.of(Role.BRAND_USER), MailRecipient.read(address, Language.ENGLISH)));

@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.packing.CasePackingService;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.GoodsGroup;
+import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import java.util.List;
@@ -69,7 +69,7 @@ class GoodsListQueriesTest {
         wine.ship(wine.items(10, 14));
         List<GoodsRow> shown = wine.asBrand(this::rows);
         Set<String> stock = Set.of(shown.getFirst().key());
-        Selection both = new Selection.OfRanges(List.of(wine.items(0, 9), wine.items(15, 59)));
+        GoodsSelection both = new GoodsSelection.OfRanges(List.of(wine.items(0, 9), wine.items(15, 59)));
 
         assertThat(wine.asBrand(() -> goodsListQueries.chosen(stock))).contains(both);
         assertThat(wine.asBrand(() ->
@@ -99,7 +99,7 @@ class GoodsListQueriesTest {
                         .rows()))
                 .extracting(UnitListQueries.UnitRow::cases, UnitListQueries.UnitRow::items)
                 .contains(tuple(2, Map.of(wine.ref(), 12L)));
-        GoodsGroup incoming = wine.asShop(this::rows).getFirst().group();
+        GoodsSumKey incoming = wine.asShop(this::rows).getFirst().group();
         assertThat(wine.asShop(() -> goodsListQueries.arrivingIn(List.of(incoming))))
                 .isEqualTo(Map.of(incoming, List.of(packed.pallet())));
     }

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.jitrace.app.goods.lot.LotService;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.PackGoods;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.GoodsGroup;
+import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
@@ -33,7 +33,7 @@ class PartlySoldCaseTest {
         TestChannel.certified(WINE.asBrand(() -> APPLICATION
                 .the(MovementService.class)
                 .record(new PackGoods(WINE.items(0, 11), Optional.empty(), Optional.empty(), Optional.empty()))));
-        Selection box = new Selection.OfUnit(APPLICATION
+        GoodsSelection box = new GoodsSelection.OfUnit(APPLICATION
                 .the(Databases.class)
                 .readOnly(
                         WINE.brand().id(),
@@ -55,11 +55,11 @@ class PartlySoldCaseTest {
 
     @Test
     void theShopMovesOnlyWhatIsLeft() {
-        Optional<Selection> chosen = WINE.asShop(() ->
+        Optional<GoodsSelection> chosen = WINE.asShop(() ->
                 goodsListQueries.chosen(Set.of(row(GoodsFilter.Stage.CURRENT).key())));
 
         assertThat(chosen)
-                .contains(new Selection.OfRanges(List.of(WINE.items(1, 2), WINE.items(4, 6), WINE.items(8, 11))));
+                .contains(new GoodsSelection.OfRanges(List.of(WINE.items(1, 2), WINE.items(4, 6), WINE.items(8, 11))));
     }
 
     @Test
@@ -80,7 +80,7 @@ class PartlySoldCaseTest {
 
     @Test
     void theSoldItemsShowTheirLot() {
-        GoodsGroup sold = WINE.asShop(() -> row(GoodsFilter.Stage.SOLD).group());
+        GoodsSumKey sold = WINE.asShop(() -> row(GoodsFilter.Stage.SOLD).group());
 
         assertThat(WINE.asShop(() -> APPLICATION
                         .the(LotLabelLookup.class)

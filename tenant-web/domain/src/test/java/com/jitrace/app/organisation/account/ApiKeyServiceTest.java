@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class ApiKeyServiceTest {
     private static final TestApplication APPLICATION = TestApplication.running();
-    private static final SignedIn ADMIN =
+    private static final SignedInUser ADMIN =
             TestOrganisation.partner(APPLICATION, "Keys").person(Role.DISTRIBUTOR);
 
     private final ApiKeyService apiKeyService = APPLICATION.the(ApiKeyService.class);
@@ -37,7 +37,7 @@ class ApiKeyServiceTest {
 
     @Test
     void onlyItsAdministratorsSeeAndRevokeAColleaguesKeyAndNoneGetsItsSuccessor() {
-        SignedIn clerk = colleague(ADMIN, "clerk@keys", Role.CLERK);
+        SignedInUser clerk = colleague(ADMIN, "clerk@keys", Role.CLERK);
         String key = create(clerk);
         String id = newest(clerk).id();
         assertThat(APPLICATION.as(ADMIN, apiKeyService::ofOrganisation)).contains(newest(clerk));
@@ -60,7 +60,7 @@ class ApiKeyServiceTest {
                 .isEqualTo(new TeamService.NotDone("team.last-admin"));
     }
 
-    private String create(SignedIn who) {
+    private String create(SignedInUser who) {
         return APPLICATION
                 .as(
                         who,
@@ -69,7 +69,7 @@ class ApiKeyServiceTest {
                 .orElseThrow();
     }
 
-    private ApiKeyService.Key newest(SignedIn who) {
+    private ApiKeyService.Key newest(SignedInUser who) {
         return APPLICATION.as(who, apiKeyService::own).getFirst();
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class FailedSignInsTest {
     private static final TestApplication APPLICATION = TestApplication.running();
-    private static final SignedIn ADMIN =
+    private static final SignedInUser ADMIN =
             TestOrganisation.partner(APPLICATION, "Guessed").person(Role.DISTRIBUTOR);
 
     @Test

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class LinksOfPeopleTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestOrganisation BRAND = TestOrganisation.brand(APPLICATION, "Links");
-    private static final SignedIn ADMIN = BRAND.person(Role.BRAND_ADMIN);
+    private static final SignedInUser ADMIN = BRAND.person(Role.BRAND_ADMIN);
     private static final InvitationService.Acceptance GONE = new InvitationService.NotJoined("join.gone");
 
     private final TeamService teamService = APPLICATION.the(TeamService.class);
@@ -52,7 +52,7 @@ class LinksOfPeopleTest {
 
     @Test
     void linksEndWithTheRightOfTheirMaker() {
-        SignedIn leaving = colleague(ADMIN, "leaving@links", Role.BRAND_ADMIN);
+        SignedInUser leaving = colleague(ADMIN, "leaving@links", Role.BRAND_ADMIN);
         String backup = invite(leaving, "backup@links", Role.BRAND_ADMIN);
         String password = passwordLink(leaving, ADMIN);
         APPLICATION.as(ADMIN, () -> teamService.disable(leaving.accountId()));
@@ -67,13 +67,13 @@ class LinksOfPeopleTest {
     @Test
     void anAdministratorIsNotTheSecondPersonByAnAccountThatHeOpened() {
         String ref = BRAND.codes(BRAND.product("Twice"), 10);
-        SignedIn second = colleague(ADMIN, "second@links", Role.BRAND_ADMIN);
-        SignedIn third = colleague(ADMIN, "third@links", Role.BRAND_ADMIN);
+        SignedInUser second = colleague(ADMIN, "second@links", Role.BRAND_ADMIN);
+        SignedInUser third = colleague(ADMIN, "third@links", Role.BRAND_ADMIN);
         assertThat(approve(ref, ADMIN, second))
                 .as("a new brand has no one else")
                 .isInstanceOf(ApprovalService.Decided.class);
         APPLICATION.clock().move(LinkedAccountFinder.COUNTED_FOR);
-        SignedIn puppet = colleague(ADMIN, "puppet@links", Role.BRAND_ADMIN);
+        SignedInUser puppet = colleague(ADMIN, "puppet@links", Role.BRAND_ADMIN);
         APPLICATION.the(PasswordLinkService.class).choose(passwordLink(ADMIN, third), PASSWORD);
         assertThat(List.of(
                         approve(ref, ADMIN, puppet),
@@ -87,8 +87,8 @@ class LinksOfPeopleTest {
 
     @Test
     void aResetEndsTheKeysAndLinksOfAnIntruder() {
-        SignedIn helper = TestOrganisation.brand(APPLICATION, "Robbed").person(Role.BRAND_ADMIN);
-        SignedIn robbed = colleague(helper, "robbed@links", Role.BRAND_ADMIN);
+        SignedInUser helper = TestOrganisation.brand(APPLICATION, "Robbed").person(Role.BRAND_ADMIN);
+        SignedInUser robbed = colleague(helper, "robbed@links", Role.BRAND_ADMIN);
         String key = APPLICATION.the(ApiKeyIssuer.class).issue("robbed@links", "intruder", Duration.ofDays(366));
         String invitation = invite(robbed, "intruder@links", Role.BRAND_ADMIN);
         String password = passwordLink(robbed, helper);
@@ -105,8 +105,8 @@ class LinksOfPeopleTest {
     void oneOfTwoAdministratorsIsNotBothByAPasswordLink() {
         TestOrganisation brand = TestOrganisation.brand(APPLICATION, "Two");
         String ref = brand.codes(brand.product("Pair"), 10);
-        SignedIn first = brand.person(Role.BRAND_ADMIN);
-        SignedIn second = colleague(first, "other@links", Role.BRAND_ADMIN);
+        SignedInUser first = brand.person(Role.BRAND_ADMIN);
+        SignedInUser second = colleague(first, "other@links", Role.BRAND_ADMIN);
 
         APPLICATION.the(PasswordLinkService.class).choose(passwordLink(first, second), PASSWORD);
 
@@ -120,8 +120,8 @@ class LinksOfPeopleTest {
     void furtherResetsDoNotHideTheFirst() {
         TestOrganisation brand = TestOrganisation.brand(APPLICATION, "Circle");
         String ref = brand.codes(brand.product("Round"), 10);
-        SignedIn first = brand.person(Role.BRAND_ADMIN);
-        SignedIn second = brand.anotherPerson(Role.BRAND_ADMIN);
+        SignedInUser first = brand.person(Role.BRAND_ADMIN);
+        SignedInUser second = brand.anotherPerson(Role.BRAND_ADMIN);
 
         PasswordLinkService passwordLinkService = APPLICATION.the(PasswordLinkService.class);
         passwordLinkService.choose(passwordLink(first, second), PASSWORD);
@@ -132,7 +132,7 @@ class LinksOfPeopleTest {
         assertThat(approve(ref, first, second)).isInstanceOf(ApprovalService.Hindered.class);
     }
 
-    private static ApprovalService.Decision approve(String ref, SignedIn asker, SignedIn decider) {
+    private static ApprovalService.Decision approve(String ref, SignedInUser asker, SignedInUser decider) {
         CodeExportService.Asked asked = (CodeExportService.Asked) APPLICATION.as(
                 asker, () -> APPLICATION.the(CodeExportService.class).askForAll(ref, "csv"));
         ApprovalService.Decision decision = APPLICATION.as(
@@ -144,7 +144,7 @@ class LinksOfPeopleTest {
         return decision;
     }
 
-    private static String passwordLink(SignedIn helper, SignedIn helped) {
+    private static String passwordLink(SignedInUser helper, SignedInUser helped) {
         return ((PasswordResetService.Link) APPLICATION.as(
                         helper,
                         () -> APPLICATION.the(PasswordResetService.class).helpColleague(helped.accountId())))

@@ -40,7 +40,7 @@ class PasswordLinkTest {
 
     @Test
     void nobodyGetsOneForTheOwnAccountAnOperatorOrADisabledOne() {
-        SignedIn admin = account("d", "mei@helan", Role.BRAND_ADMIN).signedIn("Helan Estate");
+        SignedInUser admin = account("d", "mei@helan", Role.BRAND_ADMIN).signedIn("Helan Estate");
         assertThat(PasswordResetService.refusal("a".repeat(32), Set.of(Role.BRAND_USER), false, admin))
                 .isEmpty();
         assertThat(PasswordResetService.refusal("d".repeat(32), Set.of(Role.BRAND_ADMIN), false, admin))

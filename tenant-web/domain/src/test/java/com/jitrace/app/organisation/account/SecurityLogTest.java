@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class SecurityLogTest {
     private static final TestApplication APPLICATION = TestApplication.running();
-    private static final SignedIn ADMIN =
+    private static final SignedInUser ADMIN =
             TestOrganisation.partner(APPLICATION, "Log").person(Role.DISTRIBUTOR);
 
     private final SecurityLog log = APPLICATION.the(SecurityLog.class);
@@ -26,7 +26,7 @@ class SecurityLogTest {
 
     @Test
     void aChangedOrRemovedEntryIsFound() {
-        SignedIn who = TestOrganisation.partner(APPLICATION, "Altered").person(Role.AUDITOR);
+        SignedInUser who = TestOrganisation.partner(APPLICATION, "Altered").person(Role.AUDITOR);
         assertThat(
                         after(
                                 who,
@@ -43,7 +43,7 @@ class SecurityLogTest {
 
     @Test
     void oldEntriesLoseNamesAndAddressesAndTheRestIsStillChecked() {
-        SignedIn who = TestOrganisation.partner(APPLICATION, "Aged").person(Role.AUDITOR);
+        SignedInUser who = TestOrganisation.partner(APPLICATION, "Aged").person(Role.AUDITOR);
         try (RequestOrigin.Visit visit = new RequestOrigin("192.0.2.9").enter()) {
             List.of("old", "young").forEach(subject -> log.record(who, SecurityEvent.Kind.EXPORT, subject));
         }
@@ -58,7 +58,7 @@ class SecurityLogTest {
                 .isFalse();
     }
 
-    private SecurityLogService.Check after(SignedIn who, String change) {
+    private SecurityLogService.Check after(SignedInUser who, String change) {
         APPLICATION
                 .the(Databases.class)
                 .of(
@@ -69,7 +69,7 @@ class SecurityLogTest {
 
     @Test
     void manyExportsAtOnceStayOneChainAndAreToldOnce() {
-        SignedIn clerk = colleague(ADMIN, "eager@log", Role.CLERK);
+        SignedInUser clerk = colleague(ADMIN, "eager@log", Role.CLERK);
         try (ExecutorService threads = Executors.newFixedThreadPool(4)) {
             for (int i = 0; i < 30; i++) {
                 threads.execute(() -> log.record(clerk, SecurityEvent.Kind.EXPORT, "file"));
@@ -82,7 +82,7 @@ class SecurityLogTest {
 
     @Test
     void aSignInFromANewNetIsToldAndFoundByItsAddress() {
-        SignedIn clerk = colleague(ADMIN, "travels@log", Role.CLERK);
+        SignedInUser clerk = colleague(ADMIN, "travels@log", Role.CLERK);
         List.of("192.0.2.1", "192.0.2.2", "203.0.113.5")
                 .forEach(address -> signInFrom(address, "travels@log", PASSWORD));
         assertThat(news(clerk)).containsExactly("security.net 203.0.113.5");

@@ -81,7 +81,7 @@ class SigningInTogetherTest {
     }
 
     private String someone() {
-        SignedIn who = TestOrganisation.partner(application, "Busy").person(Role.CLERK);
+        SignedInUser who = TestOrganisation.partner(application, "Busy").person(Role.CLERK);
         return accountService.login(who.accountId());
     }
 

@@ -25,7 +25,7 @@ class TeamServiceTest {
 
     @Test
     void aDemotedAdministratorCannotTakeTheRoleBack() {
-        SignedIn clerk = demoted("demoted@team");
+        SignedInUser clerk = demoted("demoted@team");
         assertThatThrownBy(() -> APPLICATION.as(
                         clerk, () -> teamService.changeRoles(clerk.accountId(), Set.of(Role.BRAND_ADMIN))))
                 .isInstanceOf(AccessDeniedException.class);
@@ -36,7 +36,7 @@ class TeamServiceTest {
 
     @Test
     void theMigrationEndsTheLeadThatTheFirstReleaseLeft() throws IOException {
-        SignedIn clerk = demoted("stored@team");
+        SignedInUser clerk = demoted("stored@team");
         Databases databases = APPLICATION.the(Databases.class);
         databases.control(
                 session -> session.find(Account.class, clerk.accountId()).asAdministrator(true));
@@ -69,7 +69,7 @@ class TeamServiceTest {
     }
 
     /** Comes in as an administrator, and is made a clerk. */
-    private SignedIn demoted(String login) {
+    private SignedInUser demoted(String login) {
         AccountService accountService = APPLICATION.the(AccountService.class);
         TeamService.Invited invited = (TeamService.Invited)
                 BRAND.as(Role.BRAND_ADMIN, () -> teamService.invite(login, login, Set.of(Role.BRAND_ADMIN)));

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ApprovalRequestTest {
-    private final SignedIn asker = person("a".repeat(32));
-    private final SignedIn other = person("b".repeat(32));
+    private final SignedInUser asker = person("a".repeat(32));
+    private final SignedInUser other = person("b".repeat(32));
     private final ApprovalRequest request = new ApprovalRequest(
             "c".repeat(32),
             asker,
@@ -21,8 +21,8 @@ class ApprovalRequestTest {
                     CanonicalJson.EMPTY.with("last", 99).with("first", 0).with("format", "csv")),
             1_000);
 
-    private static SignedIn person(String account) {
-        return new SignedIn(account, "0".repeat(32), "Somebody", "Some brand", Set.of(Role.BRAND_ADMIN));
+    private static SignedInUser person(String account) {
+        return new SignedInUser(account, "0".repeat(32), "Somebody", "Some brand", Set.of(Role.BRAND_ADMIN));
     }
 
     @Test

@@ -35,7 +35,7 @@ class TurnQueueTest {
             WorkTurn turn = queue.poll().orElseThrow();
             boolean slow = PARTNERS.contains(turn.organisation());
             clock.move(Duration.ofSeconds(slow ? 10 : 1));
-            queue.end(turn, NextTurn.AT_ONCE);
+            queue.end(turn, NextWorkTurn.AT_ONCE);
             served.add(turn.organisation());
             lead += slow ? 10 : -1;
             assertThat(lead).as("seconds that the partners are ahead").isBetween(-10, 10);
@@ -96,7 +96,7 @@ class TurnQueueTest {
         WorkTurn turn = queue.poll().orElseThrow();
         queue.wake(BRAND);
         clock.move(Duration.ofMillis(70));
-        queue.end(turn, NextTurn.after(Duration.ofHours(1)));
+        queue.end(turn, NextWorkTurn.after(Duration.ofHours(1)));
         assertThat(queue.metrics()).isEqualTo(new WorkMetrics(0, 1, 0, 70, 1, 0, 70));
         assertThat(queue.poll()).isPresent();
     }
@@ -104,7 +104,7 @@ class TurnQueueTest {
     @Test
     void aClockThatIsSetBackDoesNotLengthenAPause() {
         queue.wake(BRAND);
-        queue.end(queue.poll().orElseThrow(), NextTurn.after(Duration.ofSeconds(3)));
+        queue.end(queue.poll().orElseThrow(), NextWorkTurn.after(Duration.ofSeconds(3)));
         clock.move(Duration.ofHours(-1));
         assertThat(queue.poll()).isPresent();
     }
@@ -114,7 +114,7 @@ class TurnQueueTest {
         while (order.size() < count) {
             WorkTurn turn = queue.poll().orElseThrow();
             clock.move(Duration.ofSeconds(1));
-            queue.end(turn, NextTurn.AT_ONCE);
+            queue.end(turn, NextWorkTurn.AT_ONCE);
             order.add(turn.organisation());
         }
         return order;

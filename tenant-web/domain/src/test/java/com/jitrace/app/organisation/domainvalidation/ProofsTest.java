@@ -14,7 +14,7 @@ class ProofsTest {
     @Test
     void aLineOfTheFileIsAProofForItsDomainOnly(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("domain-proofs.csv");
-        DomainTokens proofs = new FileTokens(file, (domain, token) -> Optional.empty());
+        DomainTokens proofs = new FileDomainTokens(file, (domain, token) -> Optional.empty());
         assertThat(proofs.look("a.example", "t")).isEmpty();
         Files.writeString(file, "a.example,t\n");
         assertThat(proofs.look("a.example", "t")).contains(DomainTokens.Found.FILE);

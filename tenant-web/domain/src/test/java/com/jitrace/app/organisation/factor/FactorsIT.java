@@ -12,7 +12,7 @@ import com.jitrace.app.organisation.account.KeyRequest;
 import com.jitrace.app.organisation.account.PasswordLinkService;
 import com.jitrace.app.organisation.account.PasswordResetService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.credential.SecretTokens;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 class FactorsIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestOrganisation BRAND = TestOrganisation.brand(APPLICATION, "Factors");
-    private static final SignedIn ADMIN = BRAND.person(Role.BRAND_ADMIN);
+    private static final SignedInUser ADMIN = BRAND.person(Role.BRAND_ADMIN);
 
     /** "12345678901234567890" of RFC 6238, appendix B. */
     private static final String SECRET = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
@@ -44,8 +44,8 @@ class FactorsIT {
     private final FactorChallengeService factorChallengeService = APPLICATION.the(FactorChallengeService.class);
 
     /** A session after the right password. */
-    private record Tab(SignedIn who, String hash) {
-        static Tab of(SignedIn who) {
+    private record Tab(SignedInUser who, String hash) {
+        static Tab of(SignedInUser who) {
             String hash = SecretTokens.sha256(UUID.randomUUID().toString());
             APPLICATION
                     .the(UserSessionStore.class)

@@ -27,7 +27,7 @@ class IdempotencyKeyServiceTest {
             TestOrganisation.brand(APPLICATION, "Keyed").id();
     private static final OrganisationId OTHER =
             TestOrganisation.brand(APPLICATION, "Keyed neighbour").id();
-    private static final StoredAnswer CREATED = new StoredAnswer(
+    private static final StoredIdempotentAnswer CREATED = new StoredIdempotentAnswer(
             201, Optional.of("/api/v1/products/1"), Optional.of("application/json"), new byte[] {1, 2});
 
     private final Databases databases = APPLICATION.the(Databases.class);
@@ -37,16 +37,16 @@ class IdempotencyKeyServiceTest {
 
     @Test
     void workKeyAndAnswerAreCommittedTogether() {
-        try (KeyedAttempt attempt = begin(keys, request)) {
+        try (IdempotentAttempt attempt = begin(keys, request)) {
             work(BRAND);
             assertThat(elsewhere(() -> worked(BRAND))).isZero();
-            assertThat(elsewhere(() -> keys.open(request))).isEqualTo(new KeyState.InProgress());
+            assertThat(elsewhere(() -> keys.open(request))).isEqualTo(new IdempotencyKeyState.InProgress());
             attempt.finish(CREATED);
         }
         assertThat(worked(BRAND)).isOne();
         assertThat(keys.open(request))
                 .isInstanceOfSatisfying(
-                        KeyState.Answered.class,
+                        IdempotencyKeyState.Answered.class,
                         again -> assertThat(again.answer())
                                 .usingRecursiveComparison()
                                 .isEqualTo(CREATED));
@@ -55,7 +55,7 @@ class IdempotencyKeyServiceTest {
     @Test
     void workThatEndsWithoutAnAnswerLeavesNothingAndTheKeyIsFree() {
         AtomicInteger announced = new AtomicInteger();
-        try (KeyedAttempt attempt = begin(keys, request)) {
+        try (IdempotentAttempt attempt = begin(keys, request)) {
             databases.of(BRAND, session -> {
                 databases.afterCommit(announced::incrementAndGet);
                 return insert(session);
@@ -68,16 +68,16 @@ class IdempotencyKeyServiceTest {
 
     @Test
     void ofTwoNodesWithTheSameKeyOnlyTheFirstToFinishHasWorked() {
-        try (KeyedAttempt slow = begin(keys, request)) {
+        try (IdempotentAttempt slow = begin(keys, request)) {
             work(BRAND);
             elsewhere(() -> answer(anotherNode(), request));
-            slow.finish(new StoredAnswer(200, Optional.empty(), Optional.empty(), new byte[0]));
+            slow.finish(new StoredIdempotentAnswer(200, Optional.empty(), Optional.empty(), new byte[0]));
             assertThat(slow.wasOvertaken()).isTrue();
         }
         assertThat(worked(BRAND)).isZero();
         assertThat(keys.open(request))
                 .isInstanceOfSatisfying(
-                        KeyState.Answered.class,
+                        IdempotencyKeyState.Answered.class,
                         again -> assertThat(again.answer().status()).isEqualTo(201));
     }
 
@@ -85,37 +85,37 @@ class IdempotencyKeyServiceTest {
     @ValueSource(booleans = {false, true})
     void workOfSeveralTransactionsIsNotRepeatedAfterACrashAndDoesNotStayInProgress(boolean inAnotherDatabase) {
         OrganisationId changed = inAnotherDatabase ? OTHER : BRAND;
-        try (KeyedAttempt crashed = begin(keys, request)) {
+        try (IdempotentAttempt crashed = begin(keys, request)) {
             work(changed);
             assertThat(worked(changed)).isOne();
             IdempotencyKeyService restarted = anotherNode();
-            assertThat(elsewhere(() -> restarted.open(request))).isEqualTo(new KeyState.InProgress());
+            assertThat(elsewhere(() -> restarted.open(request))).isEqualTo(new IdempotencyKeyState.InProgress());
             APPLICATION.clock().move(IdempotencyKeyService.RUNNING_MAX);
-            assertThat(elsewhere(() -> restarted.open(request))).isEqualTo(new KeyState.Interrupted());
+            assertThat(elsewhere(() -> restarted.open(request))).isEqualTo(new IdempotencyKeyState.Interrupted());
             crashed.finish(CREATED);
         }
-        assertThat(keys.open(request)).isInstanceOf(KeyState.Answered.class);
+        assertThat(keys.open(request)).isInstanceOf(IdempotencyKeyState.Answered.class);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anErrorAfterACommitDoesNotFreeTheKey(boolean inAnotherDatabase) {
         OrganisationId changed = inAnotherDatabase ? OTHER : BRAND;
-        try (KeyedAttempt failing = begin(keys, request)) {
+        try (IdempotentAttempt failing = begin(keys, request)) {
             work(changed);
             assertThat(worked(changed)).isOne();
             failing.abandon();
         }
         APPLICATION.clock().move(IdempotencyKeyService.RUNNING_MAX);
 
-        assertThat(elsewhere(() -> keys.open(request))).isEqualTo(new KeyState.Interrupted());
+        assertThat(elsewhere(() -> keys.open(request))).isEqualTo(new IdempotencyKeyState.Interrupted());
     }
 
     @Test
     void aKeyBelongsToOneRequestOfOneAccountAndDiffersInCase() {
         answer(keys, request);
         assertThat(keys.open(new KeyedRequest(BRAND, request.accountId(), key, "1".repeat(64))))
-                .isEqualTo(new KeyState.Conflict());
+                .isEqualTo(new IdempotencyKeyState.Conflict());
         begin(keys, new KeyedRequest(BRAND, "b".repeat(32), key, request.hash()))
                 .close();
         begin(keys, new KeyedRequest(BRAND, request.accountId(), key.toUpperCase(Locale.ROOT), request.hash()))
@@ -126,7 +126,7 @@ class IdempotencyKeyServiceTest {
     void anAnswerIsForgottenAfterAWeek() {
         answer(keys, request);
         APPLICATION.clock().move(Duration.ofDays(6));
-        assertThat(keys.open(request)).isInstanceOf(KeyState.Answered.class);
+        assertThat(keys.open(request)).isInstanceOf(IdempotencyKeyState.Answered.class);
         APPLICATION.clock().move(Duration.ofDays(2));
         APPLICATION.upkeep();
         begin(keys, request).close();
@@ -137,14 +137,14 @@ class IdempotencyKeyServiceTest {
                 databases, APPLICATION.clock(), APPLICATION.the(IdempotencyKeyRepository.class));
     }
 
-    private static KeyedAttempt begin(IdempotencyKeyService node, KeyedRequest request) {
-        KeyState state = node.open(request);
-        assertThat(state).isInstanceOf(KeyState.Unused.class);
-        return ((KeyState.Unused) state).attempt();
+    private static IdempotentAttempt begin(IdempotencyKeyService node, KeyedRequest request) {
+        IdempotencyKeyState state = node.open(request);
+        assertThat(state).isInstanceOf(IdempotencyKeyState.Unused.class);
+        return ((IdempotencyKeyState.Unused) state).attempt();
     }
 
     private static boolean answer(IdempotencyKeyService node, KeyedRequest request) {
-        try (KeyedAttempt attempt = begin(node, request)) {
+        try (IdempotentAttempt attempt = begin(node, request)) {
             attempt.finish(CREATED);
         }
         return true;

@@ -9,7 +9,7 @@ import com.jitrace.app.goods.lot.LotImporter;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.importing.RowChange.RowEffect;
+import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
 import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.FieldFault;
@@ -52,7 +52,7 @@ class FileImportServiceTest {
     }
 
     private ImportResult look(String id) {
-        return asBrand(() -> fileImportService.look(id, new FileCheck.Window(1, 1)));
+        return asBrand(() -> fileImportService.look(id, new ImportFileCheck.Window(1, 1)));
     }
 
     @Test
@@ -115,8 +115,10 @@ class FileImportServiceTest {
             return id;
         });
         assertThat(((ImportResult.Preview) look(id)).check().shown())
-                .containsExactly(new FileCheck.ShownRow(
-                        3, RowEffect.ADD, RowChange.of("B · " + wine.product()).with("expires", "2038-02-28")));
+                .containsExactly(new ImportFileCheck.ShownRow(
+                        3,
+                        RowEffect.ADD,
+                        ImportRowChange.of("B · " + wine.product()).with("expires", "2038-02-28")));
 
         assertThat(Stream.generate(() -> (ImportResult.Receipt)
                                 asBrand(() -> fileImportService.commit(id, ImportOptions.NONE, 9)))

@@ -3,7 +3,7 @@ package com.jitrace.app.organisation.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.util.Set;
@@ -58,7 +58,8 @@ class JobLeaseTest {
     }
 
     private static Job job() {
-        SignedIn who = new SignedIn("a".repeat(32), "b".repeat(32), "Somebody", "Some brand", Set.of(Role.BRAND_USER));
+        SignedInUser who =
+                new SignedInUser("a".repeat(32), "b".repeat(32), "Somebody", "Some brand", Set.of(Role.BRAND_USER));
         return new Job("c".repeat(32), who, new JobRequest("codes.order", "7F3KQ", CanonicalJson.EMPTY, 10), 1);
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.nio.file.Path;
@@ -47,7 +47,8 @@ class JobRunTest {
     private boolean cancelled;
 
     private JobRun run() {
-        SignedIn who = new SignedIn("a".repeat(32), "b".repeat(32), "Somebody", "Some brand", Set.of(Role.BRAND_USER));
+        SignedInUser who =
+                new SignedInUser("a".repeat(32), "b".repeat(32), "Somebody", "Some brand", Set.of(Role.BRAND_USER));
         Job job = new Job(
                 "c".repeat(32), who, new JobRequest("codes.order", "7F3KQ", CanonicalJson.EMPTY, 10_000), 1_000);
         return new JobRun(

@@ -3,7 +3,7 @@ package com.jitrace.app.organisation.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
@@ -34,8 +34,8 @@ class JobsOfTwoNodesTest {
     private static final Databases DATABASES = APPLICATION.the(Databases.class);
     private static final OrganisationId ORGANISATION =
             APPLICATION.the(OrganisationDirectory.class).prepare();
-    private static final SignedIn SOMEBODY =
-            new SignedIn("b".repeat(32), ORGANISATION.value(), "Somebody", "Some brand", Set.of(Role.BRAND_USER));
+    private static final SignedInUser SOMEBODY =
+            new SignedInUser("b".repeat(32), ORGANISATION.value(), "Somebody", "Some brand", Set.of(Role.BRAND_USER));
     private static final JobResult.Finished DONE = new JobResult.Finished(Optional.empty(), "");
     private static final int JOBS = 200;
     private static final int THREADS_OF_A_NODE = 4;

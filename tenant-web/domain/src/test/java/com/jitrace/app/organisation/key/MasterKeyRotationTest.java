@@ -11,7 +11,7 @@ import com.jitrace.app.organisation.mail.MailWorker;
 import com.jitrace.app.organisation.mail.SmtpServer;
 import com.jitrace.app.organisation.signon.FakeProvider;
 import com.jitrace.app.organisation.signon.IdentityProvider;
-import com.jitrace.app.organisation.signon.ProviderKind;
+import com.jitrace.app.organisation.signon.IdentityProviderKind;
 import com.jitrace.app.organisation.signon.SignOnSettingsService;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.NewBrand;
@@ -55,7 +55,7 @@ class MasterKeyRotationTest {
         brand.as(
                 Role.BRAND_ADMIN,
                 () -> signOnSettingsService.connect(new IdentityProvider(
-                        ProviderKind.OTHER,
+                        IdentityProviderKind.OTHER,
                         APPLICATION.the(FakeProvider.class).issuer(),
                         "jitrace",
                         "secret",
@@ -137,7 +137,7 @@ class MasterKeyRotationTest {
         try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String source = Files.readString(file);
-                Pattern.compile("sealing\\s*\\.seal\\(\\s*([^,]+),")
+                Pattern.compile("(?:sealing|secretSealer)\\s*\\.seal\\(\\s*([^,]+),")
                         .matcher(source)
                         .results()
                         .forEach(call -> kinds.add(Pattern.compile(" " + call.group(1) + " = \"(.*?)\"")
@@ -151,7 +151,7 @@ class MasterKeyRotationTest {
         assertThat(kinds)
                 .filteredOn(kind -> !kind.equals("passkey challenge"))
                 .hasSameElementsAs(
-                        SealedColumn.ALL.stream().map(SealedColumn::kind).toList());
+                        EncryptedColumn.ALL.stream().map(EncryptedColumn::kind).toList());
     }
 
     private void start(Path file, TestOrganisation brand) throws IOException {
@@ -162,7 +162,7 @@ class MasterKeyRotationTest {
                         new Keyring(key, APPLICATION.clock(), new SecureRandom(), APPLICATION.the(KeyRepository.class)),
                         new SecretSealer(key, new SecureRandom()),
                         APPLICATION.clock(),
-                        APPLICATION.the(KeyQueries.class))
+                        APPLICATION.the(MasterKeyUsageQueries.class))
                 .finish(file, () -> List.of(brand.id()));
     }
 

@@ -142,14 +142,14 @@ class MailFaultsIT {
     }
 
     private MailWorker withTokens(String scope, String refreshToken) {
-        MailTokens.Client client = new MailTokens.Client(
+        MailOAuthTokens.Client client = new MailOAuthTokens.Client(
                 URI.create("http://127.0.0.1:" + URI.create(provider.url()).getPort() + "/token"),
                 "app",
                 "a+b",
                 scope,
                 refreshToken);
-        return through(
-                new SmtpTransport(server.url(), "trace", "", Optional.of(new MailTokens(client, APPLICATION.clock()))));
+        return through(new SmtpTransport(
+                server.url(), "trace", "", Optional.of(new MailOAuthTokens(client, APPLICATION.clock()))));
     }
 
     private static MailWorker through(MailTransport transport) {

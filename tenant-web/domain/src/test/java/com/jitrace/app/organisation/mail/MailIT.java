@@ -12,12 +12,12 @@ import com.jitrace.app.governance.ApplicantStatusService;
 import com.jitrace.app.governance.ApplicationDecisionService;
 import com.jitrace.app.governance.BrandApplicationService;
 import com.jitrace.app.governance.BrandRequest;
+import com.jitrace.app.organisation.account.AccountMailSettings;
 import com.jitrace.app.organisation.account.MailPreferenceService;
-import com.jitrace.app.organisation.account.Mailbox;
 import com.jitrace.app.organisation.account.PasswordLinkService;
 import com.jitrace.app.organisation.account.PasswordResetService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.key.SecretSealer;
@@ -55,7 +55,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MailIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestOrganisation BRAND = TestOrganisation.brand(APPLICATION, "Post");
-    private static final SignedIn ADMIN = BRAND.person(Role.BRAND_ADMIN);
+    private static final SignedInUser ADMIN = BRAND.person(Role.BRAND_ADMIN);
 
     private final SmtpServer server = APPLICATION.the(SmtpServer.class);
     private final MailWorker mailWorker = APPLICATION.the(MailWorker.class);
@@ -87,7 +87,7 @@ class MailIT {
 
     @Test
     void anAddressCountsWhenItsOwnerConfirmsItAndEndsWithAHelpersLink() {
-        SignedIn ida = reader("ida@post.example");
+        SignedInUser ida = reader("ida@post.example");
         MailRecipient next = new MailRecipient("new@post.example", Language.ENGLISH);
         assertThat(APPLICATION.as(ida, () -> mailPreferenceService.ask(next, "a guess")))
                 .contains("password.old-wrong");
@@ -111,7 +111,7 @@ class MailIT {
 
     @Test
     void eachPersonGetsWhatWasChosenWhenItWasChosen() {
-        SignedIn eva = reader("eva@post.example");
+        SignedInUser eva = reader("eva@post.example");
         String ref = BRAND.codes(BRAND.product("Mailed"), 10);
         APPLICATION.as(ADMIN, () -> APPLICATION.the(CodeExportService.class).askForAll(ref, "csv"));
         assertThat(last("eva@post.example").plain()).contains("Waits for your approval: Export of codes " + ref);
@@ -120,7 +120,8 @@ class MailIT {
         tell(eva, "security.net", "192.0.2.1");
         assertThat(last("eva@post.example").subject()).contains("Security");
         APPLICATION.as(eva, () -> {
-            mailPreferenceService.choose(Map.of(Mailbox.Topic.ALERTS, Mailbox.Pace.NEVER), Language.ENGLISH);
+            mailPreferenceService.choose(
+                    Map.of(AccountMailSettings.Topic.ALERTS, AccountMailSettings.Pace.NEVER), Language.ENGLISH);
             return true;
         });
         tell(eva, "quality.told", "unwanted");
@@ -302,12 +303,12 @@ class MailIT {
                 .isEqualTo(new TeamService.Done());
     }
 
-    private SignedIn reader(String address) {
+    private SignedInUser reader(String address) {
         mailInvitation(address, Language.ENGLISH);
         return join(last(address).secret());
     }
 
-    private static void tell(SignedIn who, String kind, String argument) {
+    private static void tell(SignedInUser who, String kind, String argument) {
         StoredEvent source = new StoredEvent(1, "test", UUID.randomUUID().toString(), 0, "{}");
         APPLICATION
                 .the(NotificationCreator.class)

@@ -1,6 +1,6 @@
 package com.jitrace.app.organisation.signon;
 
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -52,7 +52,7 @@ public final class FakeProvider {
     }
 
     /** Goes through a whole sign-in of a member of this group. */
-    public SignedIn signIn(SignOnService signOnService, OrganisationId organisation, String group)
+    public SignedInUser signIn(SignOnService signOnService, OrganisationId organisation, String group)
             throws IdentityProviderException {
         String query = signOnService.begin(organisation, "attempt").getQuery();
         vouchesFor("member", group);

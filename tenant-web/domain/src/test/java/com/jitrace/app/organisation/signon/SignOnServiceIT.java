@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.account.ApiKeyService;
 import com.jitrace.app.organisation.account.KeyRequest;
 import com.jitrace.app.organisation.account.PasswordResetService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.testing.TestApplication;
@@ -64,11 +64,11 @@ class SignOnServiceIT {
 
     @Test
     void rolesAndAccessFollowTheProvider() throws IdentityProviderException {
-        SignedIn head = finish();
+        SignedInUser head = finish();
         assertThat(belongsAfter(SignOnService.ASKED_EACH, head)).isTrue();
         provider.vouchesFor("anne", "gate", "audit");
         assertThat(belongsAfter(SignOnService.ASKED_EACH, head)).isFalse();
-        SignedIn auditor = finish();
+        SignedInUser auditor = finish();
         assertThat(auditor.accountId()).isEqualTo(head.accountId());
         assertThat(auditor.roles()).containsExactly(Role.AUDITOR);
         provider.vouchesFor("anne", "canteen");
@@ -78,7 +78,7 @@ class SignOnServiceIT {
 
     @Test
     void aSilentProviderCountsForFiveMinutesAndARefusalAtOnce() throws IdentityProviderException {
-        SignedIn anne = finish();
+        SignedInUser anne = finish();
         provider.tokenStatus = 503;
         assertThat(belongsAfter(SignOnService.VOUCHED_FOR.minusSeconds(1), anne))
                 .isTrue();
@@ -94,7 +94,7 @@ class SignOnServiceIT {
     void suchAnAccountTakesNoOtherAndGetsNothingThatOutlastsIt() throws IdentityProviderException {
         String admin = BRAND.person(Role.BRAND_ADMIN).accountId();
         provider.vouchesFor(APPLICATION.the(AccountService.class).login(admin), "heads");
-        SignedIn namesake = finish();
+        SignedInUser namesake = finish();
         assertThat(namesake.accountId()).isNotEqualTo(admin);
         assertThatThrownBy(() -> TestPeople.invite(namesake, "backup@federated", Role.BRAND_ADMIN))
                 .isInstanceOf(AccessDeniedException.class);
@@ -114,7 +114,7 @@ class SignOnServiceIT {
 
     @Test
     void onlyAnAdministratorSetsOnlyAnAllowedProviderWithOwnRoles() throws IdentityProviderException {
-        SignedIn anne = finish();
+        SignedInUser anne = finish();
         assertThat(connect(provider.issuer().replace("127.0.0.1", "localhost"), "secret", GROUPS))
                 .contains("provider.NOT_ALLOWED");
         assertThat(connect(provider.issuer() + "/other", "secret", GROUPS)).contains("provider.UNREADABLE");
@@ -131,14 +131,14 @@ class SignOnServiceIT {
         return BRAND.as(
                 Role.BRAND_ADMIN,
                 () -> signOnSettingsService.connect(
-                        new IdentityProvider(ProviderKind.OTHER, issuer, "jitrace", secret, "", "", groups)));
+                        new IdentityProvider(IdentityProviderKind.OTHER, issuer, "jitrace", secret, "", "", groups)));
     }
 
-    private SignedIn finish() throws IdentityProviderException {
+    private SignedInUser finish() throws IdentityProviderException {
         return signOnService.finish(BRAND.id(), "attempt", state, "code");
     }
 
-    private boolean belongsAfter(Duration time, SignedIn who) {
+    private boolean belongsAfter(Duration time, SignedInUser who) {
         APPLICATION.clock().move(time);
         return signOnService.stillBelongs(who);
     }

@@ -32,7 +32,7 @@ final class VendorMock {
     private record Answer(int status, Map<String, Object> body) {}
 
     final String issuer;
-    final ProviderKind kind;
+    final IdentityProviderKind kind;
     final Map<String, Object> person = new ConcurrentHashMap<>(Map.of("sub", "00u1", "name", "Buyer"));
     final List<String> calls = new CopyOnWriteArrayList<>();
     volatile boolean secretExpired;
@@ -43,7 +43,7 @@ final class VendorMock {
     private volatile Map<String, List<String>> asked = Map.of();
     private volatile RSAKey key = newKey();
 
-    VendorMock(FakeProvider host, ProviderKind kind) {
+    VendorMock(FakeProvider host, IdentityProviderKind kind) {
         String path = "/" + NUMBERS.incrementAndGet() + "/v2.0";
         this.issuer = host.issuer() + path;
         this.kind = kind;
@@ -61,7 +61,7 @@ final class VendorMock {
     /** The browser's visit; returns the state. */
     String authorise(URI address) {
         asked = URLUtils.parseParameters(address.getRawQuery());
-        assertThat(kind == ProviderKind.GOOGLE && hasScope("offline_access"))
+        assertThat(kind == IdentityProviderKind.GOOGLE && hasScope("offline_access"))
                 .as("invalid_scope")
                 .isFalse();
         return value(asked, "state");
@@ -97,10 +97,10 @@ final class VendorMock {
                                 issuer + "/keys",
                                 // Entra ID has it at another origin
                                 "userinfo_endpoint",
-                                (kind == ProviderKind.ENTRA ? issuer.replace("127.0.0.1", "localhost") : issuer)
+                                (kind == IdentityProviderKind.ENTRA ? issuer.replace("127.0.0.1", "localhost") : issuer)
                                         + "/userinfo",
                                 "subject_types_supported",
-                                List.of(kind == ProviderKind.ENTRA ? "pairwise" : "public")));
+                                List.of(kind == IdentityProviderKind.ENTRA ? "pairwise" : "public")));
         };
     }
 
@@ -113,7 +113,7 @@ final class VendorMock {
     private Map<String, Object> inScope() {
         Map<String, Object> claims = new HashMap<>(person);
         claims.keySet()
-                .removeIf(name -> (name.equals("email") || (name.equals("groups") && kind == ProviderKind.OKTA))
+                .removeIf(name -> (name.equals("email") || (name.equals("groups") && kind == IdentityProviderKind.OKTA))
                         && !hasScope(name));
         return claims;
     }
@@ -137,7 +137,7 @@ final class VendorMock {
         if (first || value(form, "scope").contains("openid")) {
             body.put("id_token", idToken());
         }
-        if (kind == ProviderKind.GOOGLE
+        if (kind == IdentityProviderKind.GOOGLE
                 ? first
                         && value(asked, "access_type").equals("offline")
                         && value(asked, "prompt").equals("consent")
@@ -152,7 +152,7 @@ final class VendorMock {
         Map<String, Object> claims = inScope();
         claims.putAll(Map.of(
                 "iss",
-                kind == ProviderKind.GOOGLE ? issuer.replace("http://", "") : issuer,
+                kind == IdentityProviderKind.GOOGLE ? issuer.replace("http://", "") : issuer,
                 "aud",
                 "jitrace",
                 "iat",
@@ -161,7 +161,7 @@ final class VendorMock {
                 now + 3600,
                 "nonce",
                 value(asked, "nonce")));
-        if (kind == ProviderKind.OKTA) {
+        if (kind == IdentityProviderKind.OKTA) {
             claims.remove("groups");
         } else if (claims.get("groups") instanceof List<?> groups && groups.size() > 200) {
             claims.remove("groups");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
@@ -28,10 +28,10 @@ class VendorSignOnIT {
 
     @Test
     void oktaHasItsGroupsInUserInfo() throws IdentityProviderException {
-        VendorMock okta = connected(BRAND, ProviderKind.OKTA, "", "Gate, north");
+        VendorMock okta = connected(BRAND, IdentityProviderKind.OKTA, "", "Gate, north");
         assertRefused(okta, "NO_GROUPS");
         okta.person.put("groups", List.of("Everyone", "Gate, north"));
-        SignedIn clerk = signIn(BRAND, okta);
+        SignedInUser clerk = signIn(BRAND, okta);
         assertThat(clerk.roles()).containsExactly(Role.CLERK);
         okta.userInfoStatus = 503;
         assertThat(belongsLater(clerk)).isTrue();
@@ -49,7 +49,7 @@ class VendorSignOnIT {
 
     @Test
     void entraSendsIdsOfUpTo200GroupsOrAppRoles() throws IdentityProviderException {
-        VendorMock entra = connected(BRAND, ProviderKind.ENTRA, "", GROUP_ID);
+        VendorMock entra = connected(BRAND, IdentityProviderKind.ENTRA, "", GROUP_ID);
         assertRefused(entra, "NO_GROUPS");
         entra.person.put("groups", List.of(GROUP_ID));
         assertThat(belongsLater(signIn(BRAND, entra))).isTrue();
@@ -63,11 +63,11 @@ class VendorSignOnIT {
 
     @Test
     void googleAdmitsByWorkspaceDomainOrAddress() throws IdentityProviderException {
-        VendorMock google = connected(BRAND, ProviderKind.GOOGLE, "", "works.example, Gate@maker.example");
+        VendorMock google = connected(BRAND, IdentityProviderKind.GOOGLE, "", "works.example, Gate@maker.example");
         google.person.putAll(Map.of("email", "gate@maker.example", "email_verified", true));
         assertRefused(google, "NO_ACCESS");
         google.person.put("hd", "maker.example");
-        SignedIn clerk = signIn(BRAND, google);
+        SignedInUser clerk = signIn(BRAND, google);
         assertThat(List.of(belongsLater(clerk), belongsLater(clerk))).containsOnly(true);
         google.person.put("email", "canteen@maker.example");
         assertThat(belongsLater(clerk)).isFalse();
@@ -80,7 +80,7 @@ class VendorSignOnIT {
     @Test
     void anExpiredSecretIsToldWithTheProvidersReason() throws IdentityProviderException {
         VendorMock entra = withAClerk(BRAND);
-        SignedIn clerk = signIn(BRAND, entra);
+        SignedInUser clerk = signIn(BRAND, entra);
         entra.secretExpired = true;
         assertThat(belongsLater(clerk)).isTrue();
         assertRefused(entra, "CLIENT: invalid_client AADSTS7000222");
@@ -97,9 +97,9 @@ class VendorSignOnIT {
     @Test
     void peopleAtWorkAreSignedOutWithTheProvidersAuthor() throws IdentityProviderException {
         VendorMock entra = withAClerk(BRAND);
-        SignedIn author = BRAND.anotherPerson(Role.BRAND_ADMIN);
+        SignedInUser author = BRAND.anotherPerson(Role.BRAND_ADMIN);
         connect(author, entra, "", GROUP_ID);
-        SignedIn clerk = signIn(BRAND, entra);
+        SignedInUser clerk = signIn(BRAND, entra);
         BRAND.as(Role.BRAND_ADMIN, () -> APPLICATION.the(TeamService.class).disable(author.accountId()));
         assertThat(signOnService.stillBelongs(clerk)).isFalse();
         assertRefused(entra, "UNCONFIRMED");
@@ -111,8 +111,8 @@ class VendorSignOnIT {
         TestOrganisation other = TestOrganisation.brand(APPLICATION, "Prompt");
         VendorMock prompt = withAClerk(other);
         VendorMock slow = withAClerk(BRAND);
-        SignedIn atWork = signIn(BRAND, slow);
-        CountDownLatch waiting = new CountDownLatch(ProviderCalls.CALLS_MAX);
+        SignedInUser atWork = signIn(BRAND, slow);
+        CountDownLatch waiting = new CountDownLatch(IdentityProviderCalls.CALLS_MAX);
         CompletableFuture<Boolean> released = new CompletableFuture<>();
         slow.beforeToken = () -> {
             waiting.countDown();
@@ -120,7 +120,7 @@ class VendorSignOnIT {
         };
         try (ExecutorService visitors = Executors.newCachedThreadPool()) {
             try {
-                for (int i = 0; i < ProviderCalls.CALLS_MAX; i++) {
+                for (int i = 0; i < IdentityProviderCalls.CALLS_MAX; i++) {
                     visitors.execute(new FutureTask<>(() -> signIn(BRAND, slow)));
                 }
                 assertThat(waiting.await(1, TimeUnit.MINUTES)).isTrue();
@@ -137,24 +137,25 @@ class VendorSignOnIT {
     }
 
     private static VendorMock withAClerk(TestOrganisation brand) {
-        VendorMock entra = connected(brand, ProviderKind.ENTRA, "", GROUP_ID);
+        VendorMock entra = connected(brand, IdentityProviderKind.ENTRA, "", GROUP_ID);
         entra.person.put("groups", List.of(GROUP_ID));
         return entra;
     }
 
-    private static VendorMock connected(TestOrganisation brand, ProviderKind kind, String claim, String clerks) {
+    private static VendorMock connected(
+            TestOrganisation brand, IdentityProviderKind kind, String claim, String clerks) {
         VendorMock mock = new VendorMock(APPLICATION.the(FakeProvider.class), kind);
         connect(brand.person(Role.BRAND_ADMIN), mock, claim, clerks);
         return mock;
     }
 
-    private static void connect(SignedIn admin, VendorMock mock, String claim, String clerks) {
+    private static void connect(SignedInUser admin, VendorMock mock, String claim, String clerks) {
         IdentityProvider provider = new IdentityProvider(
                 mock.kind,
                 mock.issuer,
                 "jitrace",
                 "secret",
-                mock.kind == ProviderKind.GOOGLE ? "offline_access" : "",
+                mock.kind == IdentityProviderKind.GOOGLE ? "offline_access" : "",
                 claim,
                 Map.of(Role.CLERK, clerks));
         assertThat(APPLICATION.as(
@@ -163,7 +164,7 @@ class VendorSignOnIT {
                 .isEmpty();
     }
 
-    private SignedIn signIn(TestOrganisation brand, VendorMock mock) throws IdentityProviderException {
+    private SignedInUser signIn(TestOrganisation brand, VendorMock mock) throws IdentityProviderException {
         return signOnService.finish(
                 brand.id(), "attempt", mock.authorise(signOnService.begin(brand.id(), "attempt")), "code");
     }
@@ -172,7 +173,7 @@ class VendorSignOnIT {
         assertThatThrownBy(() -> signIn(BRAND, mock)).hasMessageStartingWith(reason);
     }
 
-    private boolean belongsLater(SignedIn who) {
+    private boolean belongsLater(SignedInUser who) {
         APPLICATION.clock().move(SignOnService.ASKED_EACH);
         return signOnService.stillBelongs(who);
     }

@@ -75,7 +75,7 @@ class DatabaseDeadlineTest {
         try (Connection connection = offerConnection();
                 DatabaseDeadline deadline = LONG.forReading()) {
             int usual = connection.getNetworkTimeout();
-            assertThat(deadline.borrow(1, new ServerPool(1, pool)).getNetworkTimeout())
+            assertThat(deadline.borrow(1, new DatabaseServerPool(1, pool)).getNetworkTimeout())
                     .isNotEqualTo(usual);
             deadline.release(connection);
             assertThat(connection.getNetworkTimeout()).isEqualTo(usual);

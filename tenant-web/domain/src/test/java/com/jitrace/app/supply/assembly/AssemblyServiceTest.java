@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.supply.gate.SamplingPlan;
 import com.jitrace.app.supply.hold.PartHold;
@@ -102,8 +102,8 @@ class AssemblyServiceTest {
         String code = works.codes(batch, 1).getFirst();
         works.admin(
                 BillOfMaterialService.class,
-                billOfMaterialService ->
-                        billOfMaterialService.save(bicycle, List.of(new Bill.Line(brake, 1, TracingMode.PIECE))));
+                billOfMaterialService -> billOfMaterialService.save(
+                        bicycle, List.of(new BillOfMaterialView.Line(brake, 1, TracingMode.PIECE))));
         works.settle();
         assertThat(build(0, 2)).isEmpty();
         works.settle();
@@ -123,8 +123,8 @@ class AssemblyServiceTest {
         String bolt = works.maker.product("Bolt");
         works.admin(
                 BillOfMaterialService.class,
-                billOfMaterialService ->
-                        billOfMaterialService.save(brake, List.of(new Bill.Line(bolt, 2, TracingMode.LOT))));
+                billOfMaterialService -> billOfMaterialService.save(
+                        brake, List.of(new BillOfMaterialView.Line(bolt, 2, TracingMode.LOT))));
         works.settle();
         AssemblyRecorder.Flow made = new AssemblyRecorder.Flow(Stock.Flow.IN, 10, Optional.empty());
         works.recorded(
@@ -163,15 +163,16 @@ class AssemblyServiceTest {
 
     private <T> T asSecond(Supplier<T> work) {
         return works.application.as(
-                new SignedIn("2".repeat(32), works.maker.id().value(), "Second", "Brakes", Set.of(Role.BRAND_ADMIN)),
+                new SignedInUser(
+                        "2".repeat(32), works.maker.id().value(), "Second", "Brakes", Set.of(Role.BRAND_ADMIN)),
                 work);
     }
 
     private void bill(int seals) {
         works.admin(
                 BillOfMaterialService.class,
-                billOfMaterialService ->
-                        billOfMaterialService.save(brake, List.of(new Bill.Line(works.seal, seals, TracingMode.LOT))));
+                billOfMaterialService -> billOfMaterialService.save(
+                        brake, List.of(new BillOfMaterialView.Line(works.seal, seals, TracingMode.LOT))));
     }
 
     private AssemblyService.Scanned bench(int index, int seals) {
@@ -195,7 +196,7 @@ class AssemblyServiceTest {
                         finalCheckService ->
                                 finalCheckService.release(List.of(code), "").refusals())
                 .stream()
-                .map(Refusal::code)
+                .map(MovementRefusal::code)
                 .toList();
     }
 
@@ -206,13 +207,13 @@ class AssemblyServiceTest {
     private List<String> ship(String code) {
         return faults(works.admin(
                 MovementService.class,
-                movementService ->
-                        movementService.record(new ShipGoods(Selection.Codes.of(code), works.supplierParty, PLACE))));
+                movementService -> movementService.record(
+                        new ShipGoods(GoodsSelection.Codes.of(code), works.supplierParty, PLACE))));
     }
 
     private static List<String> faults(RecordingResult recorded) {
         return recorded instanceof RecordingResult.NotRecorded not
-                ? not.refusals().stream().map(Refusal::code).toList()
+                ? not.refusals().stream().map(MovementRefusal::code).toList()
                 : List.of();
     }
 }

@@ -3,9 +3,9 @@ package com.jitrace.app.supply.decision;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.app.supply.decision.ScanFacts.Known;
-import com.jitrace.app.supply.decision.ScanFacts.Warnings;
-import com.jitrace.app.supply.decision.ScanFacts.Whereabouts;
+import com.jitrace.app.supply.decision.GateScanFacts.Known;
+import com.jitrace.app.supply.decision.GateScanFacts.Warnings;
+import com.jitrace.app.supply.decision.GateScanFacts.Whereabouts;
 import com.jitrace.app.supply.gate.GatePartNumbers;
 import com.jitrace.app.supply.gate.SamplingPlan;
 import java.util.Arrays;
@@ -30,11 +30,11 @@ class GateDecisionTest {
 
     @Test
     void eachKindOfBadPartIsRefusedWithItsOwnReason() {
-        assertThat(judged(new ScanFacts.NoCode()))
+        assertThat(judged(new GateScanFacts.NoCode()))
                 .isEqualTo(because(GateVerdictKind.REJECT, GateRefusalReason.NO_CODE));
-        assertThat(judged(new ScanFacts.Mistyped()))
+        assertThat(judged(new GateScanFacts.Mistyped()))
                 .isEqualTo(because(GateVerdictKind.REJECT, GateRefusalReason.MISTYPED));
-        assertThat(judged(new ScanFacts.Unknown()))
+        assertThat(judged(new GateScanFacts.Unknown()))
                 .isEqualTo(because(GateVerdictKind.REJECT, GateRefusalReason.UNKNOWN));
         assertThat(judged(new Known(STRANGE, Whereabouts.ARRIVING, true, true, NONE)))
                 .isEqualTo(because(GateVerdictKind.REJECT, GateRefusalReason.WRONG_PART));
@@ -86,7 +86,7 @@ class GateDecisionTest {
 
     @Test
     void whatWasLetInWithoutANetworkAndIsRefusedNowIsPutAside() {
-        assertThat(judged(new ScanFacts.Unknown()).afterAcceptingOffline())
+        assertThat(judged(new GateScanFacts.Unknown()).afterAcceptingOffline())
                 .isEqualTo(because(
                         GateVerdictKind.QUARANTINE, GateRefusalReason.UNKNOWN, GateRefusalReason.ACCEPTED_OFFLINE));
         assertThat(judged(new Known(BRAKE, Whereabouts.ARRIVING, true, true, NONE))
@@ -133,7 +133,7 @@ class GateDecisionTest {
         assertThatThrownBy(() -> new SamplingPlan(SamplingPlan.Plan.EVERY, 0)).hasMessageContaining("EVERY 0");
     }
 
-    private static GateDecision judged(ScanFacts facts) {
+    private static GateDecision judged(GateScanFacts facts) {
         return GateDecision.of(facts, EXPECTED);
     }
 

@@ -8,7 +8,7 @@ import com.jitrace.app.goods.media.MediaUploadService;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.FullSlots;
 import com.jitrace.app.testing.TestApplication;
@@ -46,7 +46,7 @@ class DossierServiceTest {
         assertThat(brand.as(
                         Role.BRAND_ADMIN,
                         () -> movementService.record(
-                                new ReleaseGoods(new Selection.Range(ref, 0, 1), Optional.empty()))))
+                                new ReleaseGoods(new GoodsSelection.Range(ref, 0, 1), Optional.empty()))))
                 .isInstanceOf(RecordingResult.Waiting.class);
         application.settle();
         DossierService dossierService = application.the(DossierService.class);

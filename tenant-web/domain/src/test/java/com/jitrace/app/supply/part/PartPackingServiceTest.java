@@ -3,7 +3,7 @@ package com.jitrace.app.supply.part;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.packing.CasePackingService;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.testing.TestWorks;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +17,7 @@ class PartPackingServiceTest {
         CasePackingService.Outcome overlapping = works.supplier(
                 PartPackingService.class,
                 partPackingService ->
-                        partPackingService.pack(new Selection.Range(works.ref, 0, 5), 2, TestWorks.PLACE));
+                        partPackingService.pack(new GoodsSelection.Range(works.ref, 0, 5), 2, TestWorks.PLACE));
         works.settle();
 
         assertThat(overlapping).isInstanceOf(CasePackingService.Stopped.class);

@@ -1,9 +1,9 @@
 package com.jitrace.app.supply.part;
 
-import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.supply.specification.NominalValue;
 import com.jitrace.app.supply.specification.Specification;
+import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -20,13 +20,14 @@ public final class SomeParts {
                 List.of(
                         number("length", "mm", "10.0", "-0.05", "0.1", false),
                         number("hardness", "[HRC]", "58", "0", "", true),
-                        new Characteristic("material", "", new NominalValue.Words("1.4301"), false, false)),
+                        new SpecificationCharacteristic(
+                                "material", "", new NominalValue.Words("1.4301"), false, false)),
                 List.of());
     }
 
-    public static Characteristic number(
+    public static SpecificationCharacteristic number(
             String name, String unit, String nominal, String lower, String upper, boolean confidential) {
-        return new Characteristic(
+        return new SpecificationCharacteristic(
                 name,
                 unit,
                 new NominalValue.Number(new BigDecimal(nominal), decimal(lower), decimal(upper)),

@@ -9,7 +9,7 @@ import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.MovementCommand;
 import com.jitrace.app.goods.movement.command.ReceiveGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.governance.PartnerVisibilityService;
 import com.jitrace.app.organisation.account.Role;
@@ -98,9 +98,9 @@ class PartOrderServiceTest {
         assertThat(works.supplier(PartOrderService.class, PartOrderService::received).stream()
                         .map(one -> one.key().number() + " " + one.state() + " " + one.inTime()))
                 .containsOnly("A DELIVERED 0", "B DELIVERED 2", "C CONFIRMED 0");
-        SupplyFigures figures = works.as(Role.AUDITOR, SupplierRatingQueries.class, SupplierRatingQueries::all)
+        SupplierRatingFigures figures = works.as(Role.AUDITOR, SupplierRatingQueries.class, SupplierRatingQueries::all)
                 .getFirst();
-        assertThat(figures.pieces()).isEqualTo(new SupplyFigures.Whereabouts(5, 1, 3, 1, 0, 0, 0));
+        assertThat(figures.pieces()).isEqualTo(new SupplierRatingFigures.Whereabouts(5, 1, 3, 1, 0, 0, 0));
         assertThat(figures.score()).as("80 for quality, 50 for time").contains(65);
         assertThat(works.supplier(SupplierRatingQueries.class, SupplierRatingQueries::newlyStopped)
                         .getFirst()
@@ -129,7 +129,7 @@ class PartOrderServiceTest {
                 gateOverrideService -> gateOverrideService.askForPart(works.ref + "/0", "it fits"));
         works.admin(ApprovalService.class, approvalService -> approvalService.decide(asked.approvalId(), true));
         works.settle();
-        SupplyFigures figures = works.admin(SupplierRatingQueries.class, SupplierRatingQueries::all)
+        SupplierRatingFigures figures = works.admin(SupplierRatingQueries.class, SupplierRatingQueries::all)
                 .getFirst();
         assertThat(figures.score()).contains(50);
         List<SupplierRatingQueries.RefusedPiece> refused = works.admin(
@@ -221,7 +221,7 @@ class PartOrderServiceTest {
         order("A", 1, 5);
         works.register(0, 0, "L-7", GOOD);
         works.settle();
-        Selection seal = new Selection.Range(works.ref, 0, 0);
+        GoodsSelection seal = new GoodsSelection.Range(works.ref, 0, 0);
         works.recorded(works.supplier(
                 MovementService.class,
                 movementService -> movementService.record(new ShipGoods(seal, party, TestWorks.PLACE))));

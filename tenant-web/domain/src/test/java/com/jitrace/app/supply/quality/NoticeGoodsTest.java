@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.trace.TraceOrigin;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,7 @@ class NoticeGoodsTest {
         return Arrays.stream(names)
                 .map(name -> name.split("[/-]"))
                 .map(part -> new TraceOrigin.Stretch(
-                        part[0], new Run.Span(Integer.parseInt(part[1]), Integer.parseInt(part[2]))))
+                        part[0], new ItemStateRun.Span(Integer.parseInt(part[1]), Integer.parseInt(part[2]))))
                 .toList();
     }
 

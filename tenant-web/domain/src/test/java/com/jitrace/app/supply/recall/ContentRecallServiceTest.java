@@ -3,7 +3,7 @@ package com.jitrace.app.supply.recall;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.supply.trace.TraceOrigin;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.chain.entry.Limits;
 import com.jitrace.chain.entry.Scope;
 import java.util.ArrayList;
@@ -42,6 +42,6 @@ class ContentRecallServiceTest {
     }
 
     private static TraceOrigin.Stretch stretch(int first, int last) {
-        return new TraceOrigin.Stretch("7F3KQ", new Run.Span(first, last));
+        return new TraceOrigin.Stretch("7F3KQ", new ItemStateRun.Span(first, last));
     }
 }

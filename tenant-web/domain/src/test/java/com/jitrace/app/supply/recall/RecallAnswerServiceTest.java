@@ -2,9 +2,9 @@ package com.jitrace.app.supply.recall;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
@@ -28,8 +28,8 @@ class RecallAnswerServiceTest {
         assertThat(wine.asBrand(recallService::waiting))
                 .extracting(RecallService.Requested::kind)
                 .containsExactly("recall");
-        SignedIn second =
-                new SignedIn("2".repeat(32), wine.brand().id().value(), "Second", "Estate", Set.of(Role.BRAND_ADMIN));
+        SignedInUser second = new SignedInUser(
+                "2".repeat(32), wine.brand().id().value(), "Second", "Estate", Set.of(Role.BRAND_ADMIN));
         APPLICATION.as(second, () -> APPLICATION.the(ApprovalService.class).decide(asked.approvalId(), true));
         APPLICATION.settle();
         assertThat(wine.asBrand(recallService::waiting)).isEmpty();
@@ -40,7 +40,8 @@ class RecallAnswerServiceTest {
     void aHolderIsAskedAboutItsShareAndNoOtherCanAnswerForIt() {
         wine.ship(wine.items(0, 9));
         wine.receive(wine.items(0, 9));
-        Scope scope = new Scope.OfItems(new Selection.OfRanges(List.of(wine.items(0, 1), wine.items(8, 19))).items());
+        Scope scope =
+                new Scope.OfItems(new GoodsSelection.OfRanges(List.of(wine.items(0, 1), wine.items(8, 19))).items());
         RecallService.Published recall = recalled(scope);
         String party = wine.shop().party(wine.brand());
         TestOrganisation other = TestChannel.authorised("Bystander");

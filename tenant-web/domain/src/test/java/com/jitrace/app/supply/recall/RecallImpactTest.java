@@ -3,7 +3,7 @@ package com.jitrace.app.supply.recall;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -15,14 +15,14 @@ class RecallImpactTest {
     @Test
     void everyItemIsCountedOnceWhereItIs() {
         RecallImpact effect = RecallImpact.NOTHING
-                .and(new Run(0, 9, ISSUED), 0, 99)
-                .and(new Run(10, 29, AT_ANNA), 0, 99)
-                .and(new Run(30, 34, AT_ANNA.withAddressee("bert")), 0, 99)
-                .and(new Run(35, 41, sold("DE-HH")), 0, 99)
-                .and(new Run(42, 44, sold("FR-ARA")), 0, 99)
-                .and(new Run(45, 46, sold("DE-HH")), 0, 99)
-                .and(new Run(47, 47, AT_ANNA.withStatus(ItemState.CANCELLED)), 0, 99)
-                .and(new Run(48, 50, ISSUED.withStatus(ItemState.CONSUMED)), 0, 99);
+                .and(new ItemStateRun(0, 9, ISSUED), 0, 99)
+                .and(new ItemStateRun(10, 29, AT_ANNA), 0, 99)
+                .and(new ItemStateRun(30, 34, AT_ANNA.withAddressee("bert")), 0, 99)
+                .and(new ItemStateRun(35, 41, sold("DE-HH")), 0, 99)
+                .and(new ItemStateRun(42, 44, sold("FR-ARA")), 0, 99)
+                .and(new ItemStateRun(45, 46, sold("DE-HH")), 0, 99)
+                .and(new ItemStateRun(47, 47, AT_ANNA.withStatus(ItemState.CANCELLED)), 0, 99)
+                .and(new ItemStateRun(48, 50, ISSUED.withStatus(ItemState.CONSUMED)), 0, 99);
         assertThat(effect.items()).isEqualTo(51);
         assertThat(effect.builtIn()).isEqualTo(3);
         assertThat(effect.notReleased()).isEqualTo(10);
@@ -41,8 +41,9 @@ class RecallImpactTest {
 
     @Test
     void ofARunThatReachesBeyondTheScopeOnlyTheItemsInsideCount() {
-        RecallImpact effect =
-                RecallImpact.NOTHING.and(new Run(0, 999, ISSUED), 10, 19).and(new Run(15, 999, AT_ANNA), 0, 15);
+        RecallImpact effect = RecallImpact.NOTHING
+                .and(new ItemStateRun(0, 999, ISSUED), 10, 19)
+                .and(new ItemStateRun(15, 999, AT_ANNA), 0, 15);
         assertThat(effect.notReleased()).isEqualTo(10);
         assertThat(effect.heldItems()).isEqualTo(1);
     }

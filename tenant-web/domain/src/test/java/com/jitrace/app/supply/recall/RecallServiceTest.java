@@ -10,9 +10,9 @@ import com.jitrace.app.goods.movement.command.ReceiveGoods;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.supply.trace.TraceService;
@@ -78,7 +78,7 @@ class RecallServiceTest {
     @Test
     void theRecallOfAPalletCoversWhatWasSoldOutOfItsCases() {
         String first = pack(wine.items(0, 5));
-        String pallet = pack(new Selection.Codes(List.of(first, pack(wine.items(6, 11)))));
+        String pallet = pack(new GoodsSelection.Codes(List.of(first, pack(wine.items(6, 11)))));
         wine.ship(wine.items(0, 11));
         wine.receive(wine.items(0, 11));
         wine.sell(wine.items(4, 7));
@@ -108,7 +108,7 @@ class RecallServiceTest {
         recall(List.of(new Scope.OfBatch(wine.ref())));
         String shop = wine.shop().party(wine.brand());
 
-        for (Selection goods : List.of(wine.items(4, 5), new Selection.Codes(List.of(box)))) {
+        for (GoodsSelection goods : List.of(wine.items(4, 5), new GoodsSelection.Codes(List.of(box)))) {
             assertThat(wine.asBrand(() -> movementService.record(new ShipGoods(goods, shop, Optional.empty())))
                             .toString())
                     .contains("capture.only-back");
@@ -128,7 +128,7 @@ class RecallServiceTest {
                 () -> movementService.record(new ShipGoods(wine.items(0, 3), party, Optional.of(TestChannel.HAMBURG))));
     }
 
-    private String pack(Selection contents) {
+    private String pack(GoodsSelection contents) {
         RecordingResult packed = wine.asBrand(() ->
                 movementService.record(new PackGoods(contents, Optional.empty(), Optional.empty(), Optional.empty())));
         TestChannel.certified(packed);
@@ -148,8 +148,8 @@ class RecallServiceTest {
     }
 
     private void approve(RecallService.Asking asking) {
-        SignedIn second =
-                new SignedIn("2".repeat(32), wine.brand().id().value(), "Second", "Estate", Set.of(Role.BRAND_ADMIN));
+        SignedInUser second = new SignedInUser(
+                "2".repeat(32), wine.brand().id().value(), "Second", "Estate", Set.of(Role.BRAND_ADMIN));
         APPLICATION.as(
                 second,
                 () -> APPLICATION.the(ApprovalService.class).decide(((RecallService.Asked) asking).approvalId(), true));

@@ -14,10 +14,10 @@ import com.jitrace.app.supply.decision.GateVerdictKind;
 import com.jitrace.app.supply.decision.ScanRequest;
 import com.jitrace.app.supply.gate.SamplingPlan;
 import com.jitrace.app.supply.hold.PartHold;
-import com.jitrace.app.supply.hold.StandardWords;
+import com.jitrace.app.supply.hold.StandardHoldReasons;
 import com.jitrace.app.supply.purchasing.PartReturnService;
+import com.jitrace.app.supply.purchasing.SupplierRatingFigures;
 import com.jitrace.app.supply.purchasing.SupplierRatingQueries;
-import com.jitrace.app.supply.purchasing.SupplyFigures;
 import com.jitrace.app.supply.recall.ContentRecallService;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.testing.TestApplication;
@@ -295,7 +295,7 @@ class GateLivesIT {
                 .list(TestApplication.running().the(Session.class), row -> row.getInt(1)));
         assertThat(accepted).isEqualTo(in.stream().boxed().toList());
         List<Integer> cameTwice = works.clerk(PartHoldService.class, PartHoldService::inForce).stream()
-                .filter(hold -> hold.reason().equals(StandardWords.CAME_TWICE.stored()))
+                .filter(hold -> hold.reason().equals(StandardHoldReasons.CAME_TWICE.stored()))
                 .map(hold -> hold.target().first())
                 .toList();
         assertThat(cameTwice).isNotEmpty().doesNotHaveDuplicates().allMatch(scannedWhenIn::get);
@@ -305,7 +305,7 @@ class GateLivesIT {
         assertThat(works.admin(SupplierRatingQueries.class, SupplierRatingQueries::all)
                         .getFirst()
                         .pieces())
-                .isEqualTo(new SupplyFigures.Whereabouts(
+                .isEqualTo(new SupplierRatingFigures.Whereabouts(
                         0,
                         PARTS - in.cardinality() - sentBack.cardinality(),
                         in.cardinality() - blocked,

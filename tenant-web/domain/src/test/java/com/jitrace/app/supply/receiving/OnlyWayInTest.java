@@ -23,7 +23,7 @@ class OnlyWayInTest {
                 .collect(Collectors.toSet());
         assertThat(makers)
                 .as(
-                        "those in goods write through Recording, which asks about the gate; a transfer receives only what is held already; a workshop's spare is judged by SparePartInspector")
+                        "those in goods write through EventRecorder, which asks about the gate; a transfer receives only what is held already; a workshop's spare is judged by SparePartInspector")
                 .containsExactlyInAnyOrder(
                         "GateDecisionLog", "PartSwap", "PlannedEntry", "ReceiptEntryBuilder", "SettlementPlanner");
     }

@@ -13,7 +13,8 @@ class SupplierAuthorisationTest {
     private static final String SUPPLIER = "5".repeat(32);
     private static final String SUB = "6".repeat(32);
     private static final String BRAKE = "1".repeat(32);
-    private static final OwnParties SELF = new OwnParties(new OrganisationId("0".repeat(32)), BRAND, Set.of(BRAND));
+    private static final OrganisationParties SELF =
+            new OrganisationParties(new OrganisationId("0".repeat(32)), BRAND, Set.of(BRAND));
 
     @Test
     void theOrganisationItselfNeedsNone() {

@@ -2,17 +2,17 @@ package com.jitrace.app.supply.registration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.goods.recording.ImportPlaceOption;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.recording.PlaceOption;
-import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.FileImportService;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.TableSlots;
+import com.jitrace.app.table.TableMemorySlots;
 import com.jitrace.app.testing.FullSlots;
 import com.jitrace.app.testing.TestWorks;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -27,10 +27,11 @@ class ImportingRecordsTest {
         TestWorks works = new TestWorks(1, "DE");
         byte[] file = ("code\n" + works.code(0)).getBytes(StandardCharsets.UTF_8);
 
-        String id = FullSlots.holdUp(TableSlots.SLOTS, () -> upload(works, file));
-        assertThat(FullSlots.holdUp(TableSlots.SLOTS, () -> look(works, id)).rowCount())
+        String id = FullSlots.holdUp(TableMemorySlots.SLOTS, () -> upload(works, file));
+        assertThat(FullSlots.holdUp(TableMemorySlots.SLOTS, () -> look(works, id))
+                        .rowCount())
                 .isOne();
-        assertThat(FullSlots.holdUp(TableSlots.SLOTS, () -> commit(works, id, TestWorks.PLACE)))
+        assertThat(FullSlots.holdUp(TableMemorySlots.SLOTS, () -> commit(works, id, TestWorks.PLACE)))
                 .isEqualTo(new ImportResult.Refused(FieldFault.of("", "movements.faults")));
     }
 
@@ -44,7 +45,7 @@ class ImportingRecordsTest {
                         partRegistrationService ->
                                 partRegistrationService.register(made, PlaceInput.read("FR-IDF", ""), false)))
                 .isEqualTo(new PartRegistrationService.NotRegistered(
-                        List.of(RecordProblem.REGION.fault(0, "", "FR-IDF", "DE"))));
+                        List.of(PartRecordProblem.REGION.fault(0, "", "FR-IDF", "DE"))));
 
         byte[] file = ("code,thickness [mm]\n" + works.code(0) + ",2.50\n").getBytes(StandardCharsets.UTF_8);
         String id = upload(works, file);
@@ -65,23 +66,25 @@ class ImportingRecordsTest {
                 .formatted(works.code(1), works.code(2), works.code(3))
                 .getBytes(StandardCharsets.UTF_8);
 
-        FileCheck run = look(works, upload(works, file));
+        ImportFileCheck run = look(works, upload(works, file));
 
         assertThat(run.rowsToRecord()).isEqualTo(3);
         assertThat(run.notes())
-                .contains(Sentence.of("table.serial-used", 2, "SN-1"), Sentence.of("table.serial-twice", 4, "SN-2", 3));
+                .contains(
+                        LocalisableMessage.of("table.serial-used", 2, "SN-1"),
+                        LocalisableMessage.of("table.serial-twice", 4, "SN-2", 3));
     }
 
     @Test
     void aColumnOfRemarksIsSkippedButOneThatMayMatterIsAskedAbout() {
         TestWorks works = new TestWorks(1, "DE");
-        Function<String, FileCheck> withColumns = columns -> look(
+        Function<String, ImportFileCheck> withColumns = columns -> look(
                 works,
                 upload(works, ("code," + columns + "\n" + works.code(0) + ",2.5,3").getBytes(StandardCharsets.UTF_8)));
 
-        FileCheck remarks = withColumns.apply("thickness [mm],Remarks");
+        ImportFileCheck remarks = withColumns.apply("thickness [mm],Remarks");
         assertThat(remarks.faults()).isEmpty();
-        assertThat(remarks.notes()).contains(Sentence.of("table.unused", "Remarks"));
+        assertThat(remarks.notes()).contains(LocalisableMessage.of("table.unused", "Remarks"));
         assertThat(List.of("thickness [mm],Status", "thickness [mm],width [mm]", "Remarks,thicknes"))
                 .allMatch(columns -> withColumns.apply(columns).isUnclear(2));
     }
@@ -93,15 +96,16 @@ class ImportingRecordsTest {
                         () -> fileImportService.upload(RecordImporter.KIND, file, ImportOptions.NONE)));
     }
 
-    private static FileCheck look(TestWorks works, String id) {
+    private static ImportFileCheck look(TestWorks works, String id) {
         return works.supplier(
                 FileImportService.class,
                 fileImportService ->
-                        ((ImportResult.Preview) fileImportService.look(id, FileCheck.Window.NONE)).check());
+                        ((ImportResult.Preview) fileImportService.look(id, ImportFileCheck.Window.NONE)).check());
     }
 
     private static ImportResult commit(TestWorks works, String id, Optional<PlaceInput> where) {
         return works.supplier(
-                FileImportService.class, fileImportService -> fileImportService.commit(id, PlaceOption.of(where), 0));
+                FileImportService.class,
+                fileImportService -> fileImportService.commit(id, ImportPlaceOption.of(where), 0));
     }
 }

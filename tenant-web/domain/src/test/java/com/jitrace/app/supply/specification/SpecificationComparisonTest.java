@@ -62,7 +62,7 @@ class SpecificationComparisonTest {
     void otherWordsDifferAndWordsAreNoNumber() {
         Specification words = new Specification(
                 List.of(
-                        new Characteristic("material", "", new NominalValue.Words("1.4301"), false, false),
+                        new SpecificationCharacteristic("material", "", new NominalValue.Words("1.4301"), false, false),
                         SomeParts.number("length", "mm", "10", "-1", "1", false)),
                 List.of());
         assertThat(words.compare(new MeasuredValues(Map.of(

@@ -37,7 +37,7 @@ class SpecificationTextTest {
         SpecificationText.Read read =
                 (SpecificationText.Read) SpecificationText.read("a;1;;;Shore A\nb;1;;;µm\nc;1;;;°C\nd;1;;;N/mm²");
         assertThat(read.characteristics())
-                .extracting(Characteristic::unit)
+                .extracting(SpecificationCharacteristic::unit)
                 .containsExactly("{ShoreA}", "um", "Cel", "N/mm2");
         assertThat(SpecificationText.write(read.characteristics())).contains("Shore A", "µm", "°C");
     }

@@ -7,9 +7,9 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.OwnedByOne;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.rules.ReferenceWork;
 import com.jitrace.rules.TestSize;
@@ -175,7 +175,7 @@ class MillionPartsIT {
     }
 
     private static void followALot() {
-        ImpactSummary reach = spread.reach(MAKER, origin(57));
+        FaultImpactSummary reach = spread.reach(MAKER, origin(57));
         assertThat(reach.parts()).isEqualTo(LOT_PARTS);
         assertThat(reach.items()).isEqualTo(2L * LOT_PARTS);
         assertThat(reach.finished()).isEqualTo(LOT_PARTS);
@@ -194,7 +194,7 @@ class MillionPartsIT {
     private static void walkBack() {
         // the item, its assembly and nine parts
         walk(
-                List.of(new TraceOrigin.Stretch(FINISHED, new Run.Span(4_711, 4_711))),
+                List.of(new TraceOrigin.Stretch(FINISHED, new ItemStateRun.Span(4_711, 4_711))),
                 kinship::parts,
                 1 + 1 + PARTS_EACH);
     }
@@ -231,6 +231,7 @@ class MillionPartsIT {
         return new TraceOrigin(
                 "lot",
                 lotId(lot),
-                List.of(new TraceOrigin.Stretch(PARTS, new Run.Span(lot * LOT_PARTS, (lot + 1) * LOT_PARTS - 1))));
+                List.of(new TraceOrigin.Stretch(
+                        PARTS, new ItemStateRun.Span(lot * LOT_PARTS, (lot + 1) * LOT_PARTS - 1))));
     }
 }

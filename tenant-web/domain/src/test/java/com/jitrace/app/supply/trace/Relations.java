@@ -5,8 +5,8 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import com.jitrace.app.sync.readmodel.CountedStock;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.testing.TestApplication;
 import java.util.List;
 import java.util.Set;
@@ -61,7 +61,7 @@ public final class Relations {
     }
 
     private static TraceOrigin.Stretch item(String ref, int index) {
-        return new TraceOrigin.Stretch(ref, new Run.Span(index, index));
+        return new TraceOrigin.Stretch(ref, new ItemStateRun.Span(index, index));
     }
 
     private static Set<String> names(List<TraceSearch.Found> found) {

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.testing.TestWorks;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +18,6 @@ class SuppliersLotTest {
         assertThat(works.admin(TraceService.class, traceService -> traceService.find("L-2"))
                         .orElseThrow()
                         .items())
-                .containsExactly(new TraceOrigin.Stretch(works.ref, new Run.Span(3, 6)));
+                .containsExactly(new TraceOrigin.Stretch(works.ref, new ItemStateRun.Span(3, 6)));
     }
 }

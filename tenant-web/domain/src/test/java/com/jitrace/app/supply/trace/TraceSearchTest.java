@@ -2,8 +2,8 @@ package com.jitrace.app.supply.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartUse;
-import com.jitrace.app.sync.readmodel.Run;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -101,6 +101,6 @@ class TraceSearchTest {
     }
 
     private static TraceOrigin.Stretch stretch(int index) {
-        return new TraceOrigin.Stretch("7F3KQ", new Run.Span(index, index));
+        return new TraceOrigin.Stretch("7F3KQ", new ItemStateRun.Span(index, index));
     }
 }

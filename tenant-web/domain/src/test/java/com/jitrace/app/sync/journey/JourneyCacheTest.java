@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemEvent;
@@ -51,8 +51,8 @@ class JourneyCacheTest {
         compare();
     }
 
-    private Selection items(int first, int last) {
-        return new Selection.Range(ref, FIRST + first, FIRST + last);
+    private GoodsSelection items(int first, int last) {
+        return new GoodsSelection.Range(ref, FIRST + first, FIRST + last);
     }
 
     private void compare() {

@@ -33,8 +33,8 @@ class OutboxOfTwoNodesTest {
 
     private final ManualClock clock = new ManualClock();
     private final Keyring keyring = APPLICATION.the(Keyring.class);
-    private final SendLease one = turn("1");
-    private final SendLease two = turn("2");
+    private final OutboxSendLease one = turn("1");
+    private final OutboxSendLease two = turn("2");
 
     @BeforeEach
     void nobodysTurn() {
@@ -62,7 +62,7 @@ class OutboxOfTwoNodesTest {
     void whoeverRenewsInTimeKeepsTheTurn() {
         for (int round = 0; round < 10; round++) {
             assertThat(one.take(ORGANISATION)).isTrue();
-            clock.move(SendLease.LEASE.dividedBy(2).plus(A_SECOND));
+            clock.move(OutboxSendLease.LEASE.dividedBy(2).plus(A_SECOND));
             assertThat(two.take(ORGANISATION)).isFalse();
         }
     }
@@ -71,7 +71,7 @@ class OutboxOfTwoNodesTest {
     void aNodeThatFellSilentLosesTheTurnAndSignsNothingWhenItComesBack() {
         assertThat(one.take(ORGANISATION)).isTrue();
         assertThat(maySign(one)).isTrue();
-        clock.move(SendLease.LEASE.plus(A_SECOND));
+        clock.move(OutboxSendLease.LEASE.plus(A_SECOND));
         assertThat(two.take(ORGANISATION)).isTrue();
         assertThat(maySign(one)).isFalse();
         assertThat(maySign(two)).isTrue();
@@ -90,7 +90,7 @@ class OutboxOfTwoNodesTest {
         AtomicInteger submissions = new AtomicInteger();
         CountingChain chain = new CountingChain(() -> {
             if (submissions.incrementAndGet() % SILENT_AFTER == 0) {
-                clock.move(SendLease.LEASE.plus(A_SECOND));
+                clock.move(OutboxSendLease.LEASE.plus(A_SECOND));
             }
         });
         List<String> decided = new ArrayList<>();
@@ -139,11 +139,12 @@ class OutboxOfTwoNodesTest {
                         .getSingleResult());
     }
 
-    private boolean maySign(SendLease turn) {
+    private boolean maySign(OutboxSendLease turn) {
         return DATABASES.inTransaction(ORGANISATION, turn::stillOurs);
     }
 
-    private SendLease turn(String digit) {
-        return new SendLease(APPLICATION.the(OutboxRepository.class), DATABASES, new WebNode(digit.repeat(32)), clock);
+    private OutboxSendLease turn(String digit) {
+        return new OutboxSendLease(
+                APPLICATION.the(OutboxRepository.class), DATABASES, new WebNode(digit.repeat(32)), clock);
     }
 }

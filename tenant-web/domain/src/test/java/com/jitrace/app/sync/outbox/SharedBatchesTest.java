@@ -2,12 +2,12 @@ package com.jitrace.app.sync.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.chain.entry.BatchItems;
@@ -110,8 +110,8 @@ class SharedBatchesTest {
     }
 
     private long sellBasket(int item, String otherRef, int otherItem) {
-        Selection.OfRanges basket = new Selection.OfRanges(
-                List.of(channel.items(item, item), new Selection.Range(otherRef, otherItem, otherItem)));
+        GoodsSelection.OfRanges basket = new GoodsSelection.OfRanges(
+                List.of(channel.items(item, item), new GoodsSelection.Range(otherRef, otherItem, otherItem)));
         return decide(new Sell(new Goods.Loose(basket.items()), details()));
     }
 
@@ -161,7 +161,7 @@ class SharedBatchesTest {
                         () -> application.the(ReadModelQueries.class).runs(channel.ref()))
                 .stream()
                 .filter(run -> run.state().status().equals(ItemState.SOLD))
-                .map(Run::first)
+                .map(ItemStateRun::first)
                 .toList();
     }
 }

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.trace.Relations;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.routing.BlockPart;
+import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.entry.Assemble;
 import com.jitrace.chain.entry.BatchItems;
@@ -80,8 +80,8 @@ class CatenaVehiclesIT {
         build();
         chain.forEach(block -> DATABASES.inTransaction(ORGANISATION, () -> {
             APPLICATION
-                    .the(BlockWriter.Factory.class)
-                    .create(readModelQueries, SLICE, BlockPart.whole(block))
+                    .the(BlockProjector.Factory.class)
+                    .create(readModelQueries, SLICE, BlockEntrySlice.whole(block))
                     .write();
             return true;
         }));

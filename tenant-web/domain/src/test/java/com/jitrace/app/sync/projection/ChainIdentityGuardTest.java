@@ -27,7 +27,7 @@ class ChainIdentityGuardTest {
     private String known() {
         return application
                 .the(Databases.class)
-                .control(session -> session.find(ControlCursor.class, ControlCursor.ONLY)
+                .control(session -> session.find(ControlProjectionCursor.class, ControlProjectionCursor.ONLY)
                         .chainId()
                         .orElse(""));
     }

@@ -9,10 +9,10 @@ import com.jitrace.app.organisation.tenancy.TestReadModels;
 import com.jitrace.app.sync.readmodel.CountedStock;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.routing.BlockPart;
+import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.entry.Assemble;
 import com.jitrace.chain.entry.BatchItems;
@@ -236,8 +236,8 @@ class PartsProjectionTest {
     private void project(ChainVisibility slice) {
         chain.forEach(block -> DATABASES.of(ORGANISATION, session -> {
             APPLICATION
-                    .the(BlockWriter.Factory.class)
-                    .create(model, slice, BlockPart.whole(block))
+                    .the(BlockProjector.Factory.class)
+                    .create(model, slice, BlockEntrySlice.whole(block))
                     .write();
             mostRows = Math.max(mostRows, session.getStatistics().getEntityCount());
             return true;
@@ -269,7 +269,7 @@ class PartsProjectionTest {
     private static List<String> uses(int part) {
         return DATABASES.inTransaction(
                 ORGANISATION,
-                () -> APPLICATION.the(PartQueries.class).usesOf(PARTS, new Run.Span(part, part), 100).stream()
+                () -> APPLICATION.the(PartQueries.class).usesOf(PARTS, new ItemStateRun.Span(part, part), 100).stream()
                         .sorted((one, other) ->
                                 Long.compare(one.in().leaf(), other.in().leaf()))
                         .map(use -> use.parentRef() + "/" + use.parentIndex() + (use.inside() ? "" : " out"))

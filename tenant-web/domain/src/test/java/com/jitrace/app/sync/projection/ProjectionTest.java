@@ -10,9 +10,9 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.TestReadModels;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.routing.BlockPart;
+import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Correct;
@@ -191,11 +191,11 @@ class ProjectionTest {
             assertThat(acts(item)).containsExactly("ship", "receive");
         }
         assertThat(state(10)).isEqualTo(ItemState.UNTOLD);
-        List<Run> runs = DATABASES.inTransaction(ORGANISATION, () -> model.runs(REF));
+        List<ItemStateRun> runs = DATABASES.inTransaction(ORGANISATION, () -> model.runs(REF));
         assertThat(runs.stream().filter(run -> run.state().custodian().equals(SHOP)))
                 .as("one row for ten items that travel together")
                 .singleElement()
-                .isEqualTo(new Run(0, 9, state(0)));
+                .isEqualTo(new ItemStateRun(0, 9, state(0)));
     }
 
     private static Goods items(int first, int last) {
@@ -231,8 +231,8 @@ class ProjectionTest {
     private static void write(ChainVisibility slice, CertifiedBlock block) {
         DATABASES.inTransaction(ORGANISATION, () -> {
             APPLICATION
-                    .the(BlockWriter.Factory.class)
-                    .create(model, slice, BlockPart.whole(block))
+                    .the(BlockProjector.Factory.class)
+                    .create(model, slice, BlockEntrySlice.whole(block))
                     .write();
             return true;
         });

@@ -7,13 +7,13 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.TestReadModels;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemRunBuffer;
+import com.jitrace.app.sync.readmodel.ItemRunTable;
+import com.jitrace.app.sync.readmodel.ItemRunTableRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.RunTable;
-import com.jitrace.app.sync.readmodel.RunTableRepository;
-import com.jitrace.app.sync.routing.BlockPart;
+import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Details;
@@ -67,9 +67,9 @@ class ScatteredItemsTest {
     void eachSecondItemIsSoldWithFewStatements() {
         ChainVisibility seller = new ChainVisibility(Set.of(BRAND), Set.of(BRAND), Set.of());
         assertThat(statementsOfTheSale(seller)).isLessThan(STATEMENTS_MAX);
-        List<Run> runs = runs();
+        List<ItemStateRun> runs = runs();
         assertThat(runs).hasSize(2 * SOLD);
-        for (Run run : runs) {
+        for (ItemStateRun run : runs) {
             assertThat(run.count()).isEqualTo(1);
             assertThat(run.state().status()).isEqualTo(run.first() % 2 == 0 ? ItemState.SOLD : ItemState.RELEASED);
         }
@@ -93,8 +93,8 @@ class ScatteredItemsTest {
 
         assertThat(ofMany).isLessThanOrEqualTo(ofTwo);
         for (String ref : refs) {
-            List<Run> runs = DATABASES.inTransaction(ORGANISATION, () -> MODEL.runs(ref));
-            assertThat(runs).extracting(Run::count).containsExactly(50, 2, 48);
+            List<ItemStateRun> runs = DATABASES.inTransaction(ORGANISATION, () -> MODEL.runs(ref));
+            assertThat(runs).extracting(ItemStateRun::count).containsExactly(50, 2, 48);
         }
     }
 
@@ -118,13 +118,14 @@ class ScatteredItemsTest {
         for (int round = 0; round < 30; round++) {
             String who = "p" + random.nextInt(3);
             int step = 1 << random.nextInt(11);
-            List<Run.Span> spans = new ArrayList<>();
+            List<ItemStateRun.Span> spans = new ArrayList<>();
             for (int i = random.nextInt(step); i < holders.length; i += 2 + random.nextInt(step)) {
                 holders[i] = who;
-                spans.add(new Run.Span(i, i));
+                spans.add(new ItemStateRun.Span(i, i));
             }
             DATABASES.inTransaction(ORGANISATION, () -> {
-                RunBuffer runs = APPLICATION.the(RunTableRepository.class).buffer(RunTable.READ_MODEL);
+                ItemRunBuffer runs =
+                        APPLICATION.the(ItemRunTableRepository.class).buffer(ItemRunTable.READ_MODEL);
                 runs.preload(REF, spans);
                 spans.forEach(span -> runs.change(REF, span, state -> state.withCustodian(who)));
                 runs.flush();
@@ -140,20 +141,22 @@ class ScatteredItemsTest {
 
     @Test
     void runsAreFoundAlthoughAnotherReadModelHasOtherOnes() {
-        List<Run.Span> asked = IntStream.rangeClosed(1, 20)
-                .mapToObj(i -> new Run.Span(50 * i, 50 * i))
+        List<ItemStateRun.Span> asked = IntStream.rangeClosed(1, 20)
+                .mapToObj(i -> new ItemStateRun.Span(50 * i, 50 * i))
                 .toList();
-        for (List<Run.Span> held : List.of(asked, List.of(new Run.Span(0, 2_000)))) {
+        for (List<ItemStateRun.Span> held : List.of(asked, List.of(new ItemStateRun.Span(0, 2_000)))) {
             empty();
             DATABASES.inTransaction(ORGANISATION, () -> {
-                RunBuffer written = APPLICATION.the(RunTableRepository.class).buffer(RunTable.READ_MODEL);
+                ItemRunBuffer written =
+                        APPLICATION.the(ItemRunTableRepository.class).buffer(ItemRunTable.READ_MODEL);
                 held.forEach(span -> written.change(
                         "0THER",
-                        new Run.Span(Math.max(0, span.first() - 5), span.last()),
+                        new ItemStateRun.Span(Math.max(0, span.first() - 5), span.last()),
                         state -> state.withCustodian(BRAND)));
                 written.flush();
 
-                RunBuffer read = APPLICATION.the(RunTableRepository.class).buffer(RunTable.READ_MODEL);
+                ItemRunBuffer read =
+                        APPLICATION.the(ItemRunTableRepository.class).buffer(ItemRunTable.READ_MODEL);
                 read.preload("0THER", asked);
                 return assertThat(asked)
                         .flatMap(span -> read.within("0THER", span))
@@ -174,7 +177,7 @@ class ScatteredItemsTest {
         return runs;
     }
 
-    private static List<Run> runs() {
+    private static List<ItemStateRun> runs() {
         return DATABASES.inTransaction(ORGANISATION, () -> MODEL.runs(REF));
     }
 
@@ -203,8 +206,8 @@ class ScatteredItemsTest {
                 .count(() -> DATABASES.inTransaction(
                         ORGANISATION,
                         () -> APPLICATION
-                                .the(BlockWriter.Factory.class)
-                                .create(MODEL, slice, BlockPart.whole(block))
+                                .the(BlockProjector.Factory.class)
+                                .create(MODEL, slice, BlockEntrySlice.whole(block))
                                 .write()))
                 .statements();
     }

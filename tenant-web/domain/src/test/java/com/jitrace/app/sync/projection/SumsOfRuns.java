@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemRun;
-import com.jitrace.app.sync.readmodel.RunRepository;
+import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import com.jitrace.app.testing.TestApplication;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,7 +46,8 @@ final class SumsOfRuns {
 
     /** The migration is older than the rows that mix stock and sold items. */
     private static void giveEachRunARow(Session session) {
-        List<ItemRun> runs = TestApplication.running().the(RunRepository.class).where(Sql.of("TRUE"));
+        List<ItemRun> runs =
+                TestApplication.running().the(ItemRunRepository.class).where(Sql.of("TRUE"));
         Sql.of("DELETE FROM rm_run").execute(session);
         runs.stream()
                 .map(ItemRun::columns)

@@ -23,9 +23,9 @@ class RightsCacheTest {
                     bean(Session.class),
                     bean(KeyRepository.class),
                     bean(ItemEventRepository.class),
-                    bean(RunRepository.class),
+                    bean(ItemRunRepository.class),
                     bean(UnitRepository.class),
-                    bean(RunTableRepository.class));
+                    bean(ItemRunTableRepository.class));
         }
 
         private static <T> T bean(Class<T> type) {

@@ -27,19 +27,20 @@ class RunQueriesTest {
 
     @Test
     void eachRowKeepsItsValuesWhetherFewOrManyAreLikeIt() {
-        int count = SimilarRowRepository.ROWS_PER_INSERT_MAX + SimilarRowRepository.SIMILAR_ROWS_MIN;
-        List<Run> first = runs(count, 0, number -> number % 500 == 0 ? SOLD.withLot("few") : SOLD.withUnit("it's ?"));
+        int count = BulkInsertRepository.ROWS_PER_INSERT_MAX + BulkInsertRepository.SIMILAR_ROWS_MIN;
+        List<ItemStateRun> first =
+                runs(count, 0, number -> number % 500 == 0 ? SOLD.withLot("few") : SOLD.withUnit("it's ?"));
         assertThat(stored(first)).isEqualTo(first);
 
-        List<Run> replacing = runs(count, 1, number -> SOLD.withRegion(number % 2 == 0 ? "DE-HH" : "FR-GES"));
+        List<ItemStateRun> replacing = runs(count, 1, number -> SOLD.withRegion(number % 2 == 0 ? "DE-HH" : "FR-GES"));
         assertThat(stored(replacing)).isEqualTo(replacing);
     }
 
     @Test
     void ofTheRowsOfSingleItemsOnlyTheWantedOnesAreRead() {
         Random random = new Random(TestSeed.or(62));
-        List<Run> runs = IntStream.range(0, 400)
-                .mapToObj(number -> new Run(3 * number, 3 * number + (number % 9 == 0 ? 2 : 0), SOLD))
+        List<ItemStateRun> runs = IntStream.range(0, 400)
+                .mapToObj(number -> new ItemStateRun(3 * number, 3 * number + (number % 9 == 0 ? 2 : 0), SOLD))
                 .toList();
         stored(runs);
         runs.forEach(this::buildIn);
@@ -55,11 +56,11 @@ class RunQueriesTest {
         }
     }
 
-    private static List<Integer> starts(List<Run> runs, Predicate<Run> which) {
-        return runs.stream().filter(which).map(Run::first).toList();
+    private static List<Integer> starts(List<ItemStateRun> runs, Predicate<ItemStateRun> which) {
+        return runs.stream().filter(which).map(ItemStateRun::first).toList();
     }
 
-    private void buildIn(Run parts) {
+    private void buildIn(ItemStateRun parts) {
         application.the(Databases.class).of(brand.id(), session -> {
             Sql.of(
                             "INSERT INTO rm_part (leaf_index, part_ref, part_first, part_last, parent_ref, parent_index, in_leaf)"
@@ -86,22 +87,24 @@ class RunQueriesTest {
         });
     }
 
-    private static List<Run> runs(int count, int further, IntFunction<ItemState> state) {
+    private static List<ItemStateRun> runs(int count, int further, IntFunction<ItemState> state) {
         return IntStream.range(0, count)
-                .mapToObj(number -> new Run(3 * number, 3 * number + further, state.apply(number)))
+                .mapToObj(number -> new ItemStateRun(3 * number, 3 * number + further, state.apply(number)))
                 .toList();
     }
 
-    private List<Run> stored(List<Run> runs) {
+    private List<ItemStateRun> stored(List<ItemStateRun> runs) {
         return application.the(Databases.class).inTransaction(brand.id(), () -> {
             application
-                    .the(RunTableRepository.class)
+                    .the(ItemRunTableRepository.class)
                     .store(
-                            RunTable.READ_MODEL,
-                            runs.stream().map(run -> new StoredRun(REF, run)).toList());
+                            ItemRunTable.READ_MODEL,
+                            runs.stream()
+                                    .map(run -> new StoredItemRun(REF, run))
+                                    .toList());
             return application
-                    .the(RunTableRepository.class)
-                    .read(RunTable.READ_MODEL, REF, List.of(new Run.Span(0, Integer.MAX_VALUE)));
+                    .the(ItemRunTableRepository.class)
+                    .read(ItemRunTable.READ_MODEL, REF, List.of(new ItemStateRun.Span(0, Integer.MAX_VALUE)));
         });
     }
 }

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.ApiKeyIssuer;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.WorkOrigin;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -60,7 +60,7 @@ class DemoAccounts {
     }
 
     <T> T as(String login, Supplier<T> work) {
-        SignedIn actor = accountService.byLogin(login).orElseThrow();
+        SignedInUser actor = accountService.byLogin(login).orElseThrow();
         user.actAs(actor, WorkOrigin.ACCEPTED_JOB);
         return work.get();
     }

@@ -3,13 +3,13 @@ package com.jitrace.app.start.demo;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.catalogue.ProductService;
-import com.jitrace.app.supply.assembly.Bill;
 import com.jitrace.app.supply.assembly.BillOfMaterialService;
+import com.jitrace.app.supply.assembly.BillOfMaterialView;
 import com.jitrace.app.supply.part.SpecificationService;
 import com.jitrace.app.supply.part.TracingMode;
-import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.app.supply.specification.NominalValue;
 import com.jitrace.app.supply.specification.Specification;
+import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.math.BigDecimal;
@@ -57,12 +57,16 @@ public class DemoDesign {
         specificationService.specify(
                 products.cork(), TracingMode.PIECE, new Specification(List.of(length()), List.of()));
         allotments.grant(cast, supplier, products, done);
-        if (billOfMaterialService.find(products.magnum()).map(Bill::version).orElse(0) == 0) {
+        if (billOfMaterialService
+                        .find(products.magnum())
+                        .map(BillOfMaterialView::version)
+                        .orElse(0)
+                == 0) {
             billOfMaterialService.save(
                     products.magnum(),
                     List.of(
-                            new Bill.Line(products.bottle(), 1, TracingMode.PIECE, true),
-                            new Bill.Line(products.cork(), 1, TracingMode.PIECE, true)));
+                            new BillOfMaterialView.Line(products.bottle(), 1, TracingMode.PIECE, true),
+                            new BillOfMaterialView.Line(products.cork(), 1, TracingMode.PIECE, true)));
         }
         return products;
     }
@@ -75,9 +79,9 @@ public class DemoDesign {
                 .orElseThrow();
     }
 
-    private static Characteristic length() {
+    private static SpecificationCharacteristic length() {
         NominalValue target = new NominalValue.Number(
                 new BigDecimal("49.0"), Optional.of(new BigDecimal("-0.7")), Optional.of(new BigDecimal("0.7")));
-        return new Characteristic(DemoSupply.LENGTH, DemoSupply.MILLIMETRES, target, true, false);
+        return new SpecificationCharacteristic(DemoSupply.LENGTH, DemoSupply.MILLIMETRES, target, true, false);
     }
 }

@@ -5,7 +5,7 @@ import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -47,11 +47,11 @@ class DemoDistilleryGoods {
         DemoJourney.move(
                 brand.id(),
                 movementService.record(
-                        new ReleaseGoods(new Selection.Range(ref, 0, bottles - 1), "JC-0101", DISTILLERY)),
+                        new ReleaseGoods(new GoodsSelection.Range(ref, 0, bottles - 1), "JC-0101", DISTILLERY)),
                 done);
         for (DemoDealer dealer : DemoDealer.ALL) {
             String party = silent.partner(brand.id(), dealer.name(), dealer.city(), done);
-            Selection.Range goods = new Selection.Range(ref, dealer.firstBottle(), dealer.lastBottle());
+            GoodsSelection.Range goods = new GoodsSelection.Range(ref, dealer.firstBottle(), dealer.lastBottle());
             silent.deliver(brand.id(), party, ref, new ShipGoods(goods, party, DISTILLERY), done);
         }
         return ref;

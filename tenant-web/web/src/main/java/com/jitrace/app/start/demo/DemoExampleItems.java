@@ -6,7 +6,7 @@ import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.RecordStep;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.spi.Example;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -34,7 +34,7 @@ class DemoExampleItems {
     String make(Organisation brand, PackDescription pack, Example example, DemoJourney.ChainWait done) {
         String ref = DemoJourney.order(
                 codeOrderService, brand.id(), products.store(brand, pack, example, done), ITEMS, done);
-        Selection all = new Selection.Range(ref, 0, ITEMS - 1);
+        GoodsSelection all = new GoodsSelection.Range(ref, 0, ITEMS - 1);
         DemoJourney.move(
                 brand.id(),
                 movementService.record(new ReleaseGoods(all, DemoExampleProducts.LOT, Optional.of(HAMBURG))),

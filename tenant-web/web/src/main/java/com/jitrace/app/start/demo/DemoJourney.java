@@ -16,7 +16,7 @@ import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -126,21 +126,21 @@ public class DemoJourney {
                 .findParty(cast.distributor(), cast.brand(), PartyScope.ACTIVE_OR_OFFERED)
                 .orElseThrow()
                 .id();
-        Selection.Range delivered = new Selection.Range(ref, 0, 199);
-        Selection.Range deliveredAndRecalled = new Selection.Range(recalled, 40, RECALLED_CODES - 1);
-        Selection.Range onTheWay = new Selection.Range(ref, 840, 899);
+        GoodsSelection.Range delivered = new GoodsSelection.Range(ref, 0, 199);
+        GoodsSelection.Range deliveredAndRecalled = new GoodsSelection.Range(recalled, 40, RECALLED_CODES - 1);
+        GoodsSelection.Range onTheWay = new GoodsSelection.Range(ref, 840, 899);
         persons.as("brand-admin@demo", () -> {
             done.untilFinal(cast.brand(), authorisationService.authorise(distributor, scope()));
             move(
                     cast.brand(),
-                    movementService.record(new ReleaseGoods(new Selection.Range(ref, 0, 899), Optional.of(REIMS))),
+                    movementService.record(new ReleaseGoods(new GoodsSelection.Range(ref, 0, 899), Optional.of(REIMS))),
                     done);
             move(
                     cast.brand(),
-                    movementService.record(
-                            new ReleaseGoods(new Selection.Range(recalled, 0, RECALLED_CODES - 1), Optional.of(REIMS))),
+                    movementService.record(new ReleaseGoods(
+                            new GoodsSelection.Range(recalled, 0, RECALLED_CODES - 1), Optional.of(REIMS))),
                     done);
-            for (Selection.Range goods : List.of(delivered, deliveredAndRecalled, onTheWay)) {
+            for (GoodsSelection.Range goods : List.of(delivered, deliveredAndRecalled, onTheWay)) {
                 move(cast.brand(), movementService.record(new ShipGoods(goods, distributor, Optional.of(REIMS))), done);
             }
             if (codeCancellationService.cancel(ref, CANCELLED_FROM, CODES - 1)
@@ -163,9 +163,9 @@ public class DemoJourney {
         list(demo, codes, exports.lines(recalled, persons, done));
     }
 
-    private void receiveAndSellTen(Cast cast, Selection.Range goods, ChainWait done) {
+    private void receiveAndSellTen(Cast cast, GoodsSelection.Range goods, ChainWait done) {
         move(cast.distributor(), movementService.record(new ReceiveGoods(goods, Optional.of(HAMBURG))), done);
-        Selection.Range sold = new Selection.Range(goods.ref(), goods.first(), goods.first() + 9);
+        GoodsSelection.Range sold = new GoodsSelection.Range(goods.ref(), goods.first(), goods.first() + 9);
         move(cast.distributor(), movementService.record(new SellGoods(sold, HAMBURG)), done);
     }
 

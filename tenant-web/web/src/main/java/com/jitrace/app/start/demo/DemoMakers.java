@@ -6,8 +6,8 @@ import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.catalogue.ProductForm;
 import com.jitrace.app.goods.catalogue.ProductService;
 import com.jitrace.app.organisation.tenancy.Organisation;
-import com.jitrace.app.supply.assembly.Bill;
 import com.jitrace.app.supply.assembly.BillOfMaterialService;
+import com.jitrace.app.supply.assembly.BillOfMaterialView;
 import com.jitrace.app.supply.part.AllotmentService;
 import com.jitrace.app.supply.part.SpecificationService;
 import com.jitrace.app.supply.part.TracingMode;
@@ -60,7 +60,7 @@ class DemoMakers {
     void buy(Organisation brand, String supplier, Product bought, Product whole, DemoJourney.ChainWait done) {
         String part = product(brand, 2, bought.name(), done).id();
         specificationService.specify(part, TracingMode.PIECE, new Specification(List.of(), List.of()));
-        billOfMaterialService.save(whole.id(), List.of(new Bill.Line(part, 1, TracingMode.PIECE, true)));
+        billOfMaterialService.save(whole.id(), List.of(new BillOfMaterialView.Line(part, 1, TracingMode.PIECE, true)));
         done.until(() -> allotmentService.grant(
                         supplier,
                         part,

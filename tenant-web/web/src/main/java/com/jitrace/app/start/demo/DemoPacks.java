@@ -1,7 +1,7 @@
 package com.jitrace.app.start.demo;
 
+import com.jitrace.app.extension.BrandPackSettings;
 import com.jitrace.app.extension.InstalledPacks;
-import com.jitrace.app.extension.PackChoice;
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.extension.PackSettingsService;
 import com.jitrace.app.organisation.account.Role;
@@ -74,7 +74,9 @@ class DemoPacks {
 
     private List<DemoFile.ExampleItem> examples(Organisation brand, PackDescription pack, DemoJourney.ChainWait done) {
         String login = ADMIN + "@demo";
-        if (accounts.as(login, () -> packSettingsService.choose(new PackChoice(pack.id(), true, Map.of(), false)))
+        if (accounts.as(
+                        login,
+                        () -> packSettingsService.choose(new BrandPackSettings(pack.id(), true, Map.of(), false)))
                 instanceof SaveResult.NotStored refused) {
             throw new IllegalStateException("the pack was not switched on: " + refused);
         }

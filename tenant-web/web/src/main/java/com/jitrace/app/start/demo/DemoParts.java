@@ -3,7 +3,7 @@ package com.jitrace.app.start.demo;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.supply.assembly.AssemblyService;
@@ -160,7 +160,7 @@ public class DemoParts {
             DemoJourney.move(
                     cast.brand(),
                     movementService.record(
-                            new ReleaseGoods(new Selection.Range(ref, 0, LET_IN - 1), Optional.of(REIMS))),
+                            new ReleaseGoods(new GoodsSelection.Range(ref, 0, LET_IN - 1), Optional.of(REIMS))),
                     done);
             return true;
         });

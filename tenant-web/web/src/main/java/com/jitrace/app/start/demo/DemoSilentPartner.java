@@ -4,7 +4,7 @@ import com.jitrace.app.goods.arrival.DeliveryConfirmationService;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.movement.command.ShipGoods;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.governance.tier.AuthorisationPreset;
 import com.jitrace.app.governance.tier.PartnerAdmissionService;
 import com.jitrace.app.governance.tier.PartnerForm;
@@ -47,7 +47,10 @@ class DemoSilentPartner {
                 brand,
                 party,
                 ref,
-                new ShipGoods(new Selection.Range(ref, FIRST_ITEM, FIRST_ITEM + ITEMS - 1), party, Optional.empty())
+                new ShipGoods(
+                                new GoodsSelection.Range(ref, FIRST_ITEM, FIRST_ITEM + ITEMS - 1),
+                                party,
+                                Optional.empty())
                         .with(new DespatchAdvice("PO-2291", "DN-80417", List.of())),
                 done);
     }

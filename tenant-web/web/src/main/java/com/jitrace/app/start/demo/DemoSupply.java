@@ -3,7 +3,7 @@ package com.jitrace.app.start.demo;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.part.CodeDrawService;
 import com.jitrace.app.supply.registration.PartRegistrationService;
@@ -60,7 +60,7 @@ public class DemoSupply {
         for (int i = 0; i < pieces; i++) {
             register(way, codes.get(i)[CODE_COLUMN], i, measured, done);
         }
-        Selection.Range all = new Selection.Range(drawn.ref(), 0, pieces - 1);
+        GoodsSelection.Range all = new GoodsSelection.Range(drawn.ref(), 0, pieces - 1);
         DemoJourney.move(
                 way.supplier(),
                 movementService.record(new ShipGoods(all, way.brandParty(), Optional.of(HAMBURG))),

@@ -9,7 +9,7 @@ import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.assembly.AssemblyService;
 import com.jitrace.app.supply.link.SupplyListService;
@@ -58,19 +58,19 @@ class DemoTierGoods {
         DemoJourney.move(
                 brand,
                 movementService.record(
-                        new ReleaseGoods(new Selection.Range(ref, 0, 1), lot(product, 1), Optional.of(WORKS))),
+                        new ReleaseGoods(new GoodsSelection.Range(ref, 0, 1), lot(product, 1), Optional.of(WORKS))),
                 done);
         DemoJourney.move(
                 brand,
-                movementService.record(
-                        new ReleaseGoods(new Selection.Range(ref, 2, ITEMS - 1), lot(product, 2), Optional.of(WORKS))),
+                movementService.record(new ReleaseGoods(
+                        new GoodsSelection.Range(ref, 2, ITEMS - 1), lot(product, 2), Optional.of(WORKS))),
                 done);
         return ref;
     }
 
     RecordingResult supply(List<String> codes, String customerParty) {
         return movementService.record(
-                new ShipGoods(new Selection.Codes(codes.subList(0, SUPPLIED)), customerParty, Optional.of(WORKS)));
+                new ShipGoods(new GoodsSelection.Codes(codes.subList(0, SUPPLIED)), customerParty, Optional.of(WORKS)));
     }
 
     boolean hasShipped() {
@@ -78,7 +78,8 @@ class DemoTierGoods {
     }
 
     void receive(OrganisationId brand, List<String> parts, DemoJourney.ChainWait done) {
-        ReceiveGoods receipt = new ReceiveGoods(new Selection.Codes(parts.subList(0, SUPPLIED)), Optional.of(WORKS));
+        ReceiveGoods receipt =
+                new ReceiveGoods(new GoodsSelection.Codes(parts.subList(0, SUPPLIED)), Optional.of(WORKS));
 
         DemoJourney.move(brand, movementService.record(receipt), done);
     }
@@ -94,7 +95,7 @@ class DemoTierGoods {
     }
 
     RecordingResult sell(List<String> codes) {
-        return movementService.record(new SellGoods(new Selection.Codes(codes), WORKS));
+        return movementService.record(new SellGoods(new GoodsSelection.Codes(codes), WORKS));
     }
 
     QualityNoticeService.Given reportFirstLot(Product product) {

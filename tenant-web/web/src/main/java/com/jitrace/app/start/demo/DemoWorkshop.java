@@ -6,7 +6,7 @@ import com.jitrace.app.goods.movement.command.ReceiveGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.governance.tier.AuthorisationPreset;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -47,7 +47,7 @@ class DemoWorkshop {
         OrganisationId workshop = admission.registerPartner("Example Bike Workshop");
         String party = admission.admit(brandLogin, brand, workshop, AuthorisationPreset.WORKSHOP, done);
         accounts.open(demo, workshop, "workshop", Set.of(Role.DISTRIBUTOR));
-        Selection spare = new Selection.Codes(List.of(swap.newBattery()));
+        GoodsSelection spare = new GoodsSelection.Codes(List.of(swap.newBattery()));
         DemoJourney.move(
                 brand, accounts.as(brandLogin, () -> movementService.record(new ShipGoods(spare, party, PLACE))), done);
         // each step is refused until the one before it is in the other organisation's read model

@@ -4,7 +4,7 @@ import com.jitrace.app.exchange.epcis.capture.EpcisCapture;
 import com.jitrace.app.exchange.epcis.capture.EpcisCaptureService;
 import com.jitrace.app.exchange.epcis.capture.EventProofService;
 import com.jitrace.app.exchange.epcis.capture.OpenEventService;
-import com.jitrace.app.exchange.epcis.format.DocumentWriter;
+import com.jitrace.app.exchange.epcis.format.EpcisDocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisException;
 import com.jitrace.app.exchange.epcis.format.EpcisSyntax;
 import com.jitrace.app.exchange.epcis.format.EventFault;
@@ -112,7 +112,7 @@ public class CaptureRoutes {
         call.located(
                 HttpServletResponse.SC_CREATED,
                 "/events/" + EpcisCall.encoded(started.event()),
-                new DocumentWriter(EpcisSyntax.JSON, false, call.now())
+                new EpcisDocumentWriter(EpcisSyntax.JSON, false, call.now())
                         .asJson(epcisQueryService.justCaptured(started.event()).getLast()));
     }
 

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.epcis;
 
 import com.jitrace.app.exchange.epcis.capture.EpcisCapture;
-import com.jitrace.app.exchange.epcis.format.DocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisDocument;
+import com.jitrace.app.exchange.epcis.format.EpcisDocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisException;
 import com.jitrace.app.exchange.epcis.format.EpcisSyntax;
 import com.jitrace.app.exchange.epcis.format.EventFault;
@@ -150,7 +150,7 @@ record EpcisCall(HttpServletRequest request, HttpServletResponse response, long 
         send(
                 HttpServletResponse.SC_OK,
                 type,
-                new DocumentWriter(type.endsWith("xml") ? EpcisSyntax.XML : EpcisSyntax.JSON, links, now)
+                new EpcisDocumentWriter(type.endsWith("xml") ? EpcisSyntax.XML : EpcisSyntax.JSON, links, now)
                         .results(query, "", page.events()));
     }
 

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.epcis;
 
-import com.jitrace.app.exchange.epcis.format.DocumentLimits;
 import com.jitrace.app.exchange.epcis.format.EpcisException;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.exchange.epcis.format.LimitedDocumentStream;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
@@ -39,7 +39,7 @@ public class EpcisServlet extends HttpServlet {
     protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
         EpcisCall call = new EpcisCall(request, response, unitOfWork.now());
         try {
-            SignedIn unused = unitOfWork.user();
+            SignedInUser unused = unitOfWork.user();
             agreeOnVersion(call);
             if (call.header("Upgrade").equalsIgnoreCase("websocket")) {
                 throw new EpcisException(
@@ -54,8 +54,8 @@ public class EpcisServlet extends HttpServlet {
     private static void agreeOnVersion(EpcisCall call) {
         boolean captures = call.path().equals(List.of("capture"));
         HttpServletResponse response = call.response();
-        response.setIntHeader("GS1-EPCIS-Capture-Limit", DocumentLimits.EVENTS_MAX);
-        response.setIntHeader("GS1-EPCIS-Capture-File-Size-Limit", DocumentLimits.DOCUMENT_BYTES_MAX);
+        response.setIntHeader("GS1-EPCIS-Capture-Limit", LimitedDocumentStream.EVENTS_MAX);
+        response.setIntHeader("GS1-EPCIS-Capture-File-Size-Limit", LimitedDocumentStream.DOCUMENT_BYTES_MAX);
         response.setHeader("GS1-Capture-Error-Behaviour", "all");
         for (String standard : List.of("GS1-EPCIS", "GS1-CBV")) {
             response.setHeader(standard + "-Version", VERSION);

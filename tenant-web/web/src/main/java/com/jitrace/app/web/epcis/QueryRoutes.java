@@ -1,12 +1,12 @@
 package com.jitrace.app.web.epcis;
 
-import com.jitrace.app.exchange.epcis.format.DocumentWriter;
+import com.jitrace.app.exchange.epcis.format.EpcisDocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisException;
+import com.jitrace.app.exchange.epcis.query.EpcisNamedQueryService;
 import com.jitrace.app.exchange.epcis.query.EpcisQueryService;
 import com.jitrace.app.exchange.epcis.query.EventPage;
 import com.jitrace.app.exchange.epcis.query.EventQuery;
-import com.jitrace.app.exchange.epcis.query.NamedQueryService;
-import com.jitrace.app.exchange.epcis.store.IndexedField;
+import com.jitrace.app.exchange.epcis.store.EpcisIndexedField;
 import com.jitrace.app.exchange.epcis.subscription.EpcisSubscriptionService;
 import com.jitrace.app.json.JsonFactory;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -25,27 +25,27 @@ import java.util.stream.Stream;
 public class QueryRoutes {
     private static final String SIMPLE = "SimpleEventQuery";
 
-    private record Resource(String path, String parameter, IndexedField field) {}
+    private record Resource(String path, String parameter, EpcisIndexedField field) {}
 
     private static final List<Resource> RESOURCES = List.of(
-            new Resource("eventTypes", "eventType", IndexedField.TYPE),
-            new Resource("epcs", "MATCH_anyEPC", IndexedField.EPC),
-            new Resource("bizSteps", "EQ_bizStep", IndexedField.STEP),
-            new Resource("bizLocations", "EQ_bizLocation", IndexedField.LOCATION),
-            new Resource("readPoints", "EQ_readPoint", IndexedField.READ_POINT),
-            new Resource("dispositions", "EQ_disposition", IndexedField.DISPOSITION));
+            new Resource("eventTypes", "eventType", EpcisIndexedField.TYPE),
+            new Resource("epcs", "MATCH_anyEPC", EpcisIndexedField.EPC),
+            new Resource("bizSteps", "EQ_bizStep", EpcisIndexedField.STEP),
+            new Resource("bizLocations", "EQ_bizLocation", EpcisIndexedField.LOCATION),
+            new Resource("readPoints", "EQ_readPoint", EpcisIndexedField.READ_POINT),
+            new Resource("dispositions", "EQ_disposition", EpcisIndexedField.DISPOSITION));
 
     private final EpcisQueryService epcisQueryService;
-    private final NamedQueryService namedQueryService;
+    private final EpcisNamedQueryService epcisNamedQueryService;
     private final EpcisSubscriptionService epcisSubscriptionService;
 
     @Inject
     QueryRoutes(
             EpcisQueryService epcisQueryService,
-            NamedQueryService namedQueryService,
+            EpcisNamedQueryService epcisNamedQueryService,
             EpcisSubscriptionService epcisSubscriptionService) {
         this.epcisQueryService = epcisQueryService;
-        this.namedQueryService = namedQueryService;
+        this.epcisNamedQueryService = epcisNamedQueryService;
         this.epcisSubscriptionService = epcisSubscriptionService;
     }
 
@@ -76,13 +76,14 @@ public class QueryRoutes {
         routes.add(
                 "GET",
                 "queries",
-                call -> call.list(
-                        namedQueryService.all().stream().map(QueryRoutes::json).toList()));
+                call -> call.list(epcisNamedQueryService.all().stream()
+                        .map(QueryRoutes::json)
+                        .toList()));
         routes.add("POST", "queries", this::save);
-        routes.add("GET", "queries/*", call -> call.ok(json(namedQueryService.named(call.segment(1)))));
+        routes.add("GET", "queries/*", call -> call.ok(json(epcisNamedQueryService.named(call.segment(1)))));
         routes.add("DELETE", "queries/*", call -> {
             epcisSubscriptionService.endAllIfAdministrator(call.segment(1));
-            namedQueryService.delete(call.segment(1));
+            epcisNamedQueryService.delete(call.segment(1));
             call.noContent();
         });
         routes.add(
@@ -92,7 +93,7 @@ public class QueryRoutes {
                         call,
                         call.segment(1),
                         EventQuery.parameters(
-                                namedQueryService.named(call.segment(1)).definition())));
+                                epcisNamedQueryService.named(call.segment(1)).definition())));
         routes.add("GET", "queries/*/subscriptions", call -> call.list(epcisSubscriptionService.all(call.segment(1))));
         routes.add("POST", "queries/*/subscriptions", this::subscribe);
         routes.add(
@@ -116,14 +117,14 @@ public class QueryRoutes {
     }
 
     private void event(EpcisCall call) throws IOException {
-        List<DocumentWriter.Dated> found = epcisQueryService.withId(call.segment(1));
+        List<EpcisDocumentWriter.Dated> found = epcisQueryService.withId(call.segment(1));
         if (found.isEmpty()) {
             throw EpcisException.notFound("event");
         }
         call.results(SIMPLE, new EventPage(found, Optional.empty()));
     }
 
-    private void values(EpcisCall call, IndexedField field) throws IOException {
+    private void values(EpcisCall call, EpcisIndexedField field) throws IOException {
         List<String> some = epcisQueryService.values(field, call.token(), call.perPage());
         if (some.size() == call.perPage()) {
             call.linkNext(some.getLast());
@@ -136,7 +137,8 @@ public class QueryRoutes {
         if (!(request.get("query") instanceof JsonObject definition)) {
             throw EpcisException.invalid("Send a name, and the parameters as the object query.");
         }
-        NamedQueryService.NamedQuery saved = namedQueryService.save(request.getString("name", ""), definition);
+        EpcisNamedQueryService.NamedQuery saved =
+                epcisNamedQueryService.save(request.getString("name", ""), definition);
         call.located(HttpServletResponse.SC_CREATED, "/queries/" + saved.name(), json(saved));
     }
 
@@ -148,7 +150,7 @@ public class QueryRoutes {
                 made);
     }
 
-    private static JsonObject json(NamedQueryService.NamedQuery query) {
+    private static JsonObject json(EpcisNamedQueryService.NamedQuery query) {
         return JsonFactory.object()
                 .add("name", query.name())
                 .add("query", query.definition())

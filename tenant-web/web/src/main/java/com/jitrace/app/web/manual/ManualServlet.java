@@ -2,9 +2,9 @@ package com.jitrace.app.web.manual;
 
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.security.HttpRefusal;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.ProblemWriter;
-import com.jitrace.app.web.security.Refusal;
 import com.jitrace.app.web.template.Templates;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
@@ -45,7 +45,7 @@ public class ManualServlet extends HttpServlet {
             response.setStatus(HttpServletResponse.SC_SEE_OTHER);
             response.setHeader("Location", ManualTopics.INDEX);
         } else if (file.isEmpty()) {
-            ProblemWriter.answer(request, response, Refusal.of(Problem.of(404)));
+            ProblemWriter.answer(request, response, HttpRefusal.of(Problem.of(404)));
         } else if (path.endsWith(".md")) {
             ManualPage page = pages.computeIfAbsent(path, absent -> render(path, file.get()));
             Texts text = Texts.in(path.startsWith("/docs/zh/") ? Language.CHINESE : Language.ENGLISH);

@@ -5,13 +5,13 @@ import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.HiddenCodeLink;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.governance.branddomain.ServedDomainCache;
 import com.jitrace.app.governance.branddomain.ServedDomainCache.ServedDomain;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.BatchOwnerRepository;
+import com.jitrace.app.web.security.HttpRefusal;
 import com.jitrace.app.web.security.Problem;
-import com.jitrace.app.web.security.Refusal;
 import com.jitrace.app.web.security.SecurityFilter;
 import jakarta.inject.Inject;
 import jakarta.servlet.Filter;
@@ -47,7 +47,7 @@ public class BrandDomainFilter implements Filter {
     private static final Pattern PRODUCT = Pattern.compile("/(?:01|label)/([^/]+)");
     private static final Pattern MEDIA = Pattern.compile("/media/([0-9A-Z]{5})/");
     private static final Pattern PORT = Pattern.compile("\\.?(:[0-9]*)?$");
-    private static final Refusal OTHER_BRAND = Refusal.of(new Problem(
+    private static final HttpRefusal OTHER_BRAND = HttpRefusal.of(new Problem(
             404,
             "OTHER_BRAND",
             "Not a code of this brand",
@@ -112,7 +112,7 @@ public class BrandDomainFilter implements Filter {
         } catch (RuntimeException e) {
             LOG.log(Level.WARNING, "the serials under " + domain.name() + " could not be read", e);
             request.setAttribute(SecurityFilter.BRAND_DOMAIN, domain);
-            request.setAttribute(SecurityFilter.REFUSED, Refusal.of(Problem.of(503)));
+            request.setAttribute(SecurityFilter.REFUSED, HttpRefusal.of(Problem.of(503)));
             return Optional.empty();
         }
     }
@@ -139,7 +139,7 @@ public class BrandDomainFilter implements Filter {
             }
         } catch (RuntimeException e) {
             LOG.log(Level.WARNING, "a request under " + domain.name() + " could not be examined", e);
-            request.setAttribute(SecurityFilter.REFUSED, Refusal.of(Problem.of(503)));
+            request.setAttribute(SecurityFilter.REFUSED, HttpRefusal.of(Problem.of(503)));
         }
         return Optional.empty();
     }
@@ -151,11 +151,11 @@ public class BrandDomainFilter implements Filter {
             return batchOwnerRepository.owner(media.group(1)).stream();
         }
         if (path.startsWith(HiddenCodeLink.PATH)) {
-            return LabelText.code(path).flatMap(code -> batchOwnerRepository.owner(code.ref())).stream();
+            return ScannedLabelText.code(path).flatMap(code -> batchOwnerRepository.owner(code.ref())).stream();
         }
         Optional<OrganisationId> ofCode = ItemPageAddress.ofPath(
                         BEFORE_CODE.matcher(request.getRequestURI()).replaceFirst(""))
-                .flatMap(address -> Code.read(address.serial()).or(() -> LabelText.code(address.serial())))
+                .flatMap(address -> Code.read(address.serial()).or(() -> ScannedLabelText.code(address.serial())))
                 .flatMap(code -> batchOwnerRepository.owner(code.ref()));
         Matcher product = PRODUCT.matcher(path);
         if (!product.find() || (ofCode.isPresent() && !asksForLinks(request))) {

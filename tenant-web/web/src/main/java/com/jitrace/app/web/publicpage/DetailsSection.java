@@ -1,6 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.consumer.verification.PackContent;
+import com.jitrace.app.consumer.verification.PackPageContent;
 import com.jitrace.app.consumer.verification.ShopQueries;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictWording;
@@ -31,7 +31,8 @@ public final class DetailsSection {
     private final boolean hasLegalLabel;
     private final ShopQueries.Shops shops;
 
-    DetailsSection(Verdict verdict, Texts text, VerdictWording wording, PackContent content, ShopQueries.Shops shops) {
+    DetailsSection(
+            Verdict verdict, Texts text, VerdictWording wording, PackPageContent content, ShopQueries.Shops shops) {
         this.shops = shops;
         this.verdict = verdict;
         this.text = text;

@@ -2,8 +2,8 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.resolver.DigitalLinkResolver;
 import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.goods.context.ElectronicLabelAddress;
 import com.jitrace.app.goods.context.ElectronicLabelFinder;
-import com.jitrace.app.goods.context.LabelAddress;
 import com.jitrace.app.web.template.Templates;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
@@ -40,7 +40,9 @@ public class ElectronicLabelServlet extends HttpServlet {
                 .flatMap(gtin -> digitalLinkResolver
                         .brandOf(gtin)
                         .map(brand -> electronicLabelFinder.find(
-                                brand, LabelAddress.read(gtin, request::getParameter), ItemServlet.languages(request))))
+                                brand,
+                                ElectronicLabelAddress.read(gtin, request::getParameter),
+                                ItemServlet.languages(request))))
                 .filter(found -> !found.all().isEmpty());
         if (label.isEmpty()) {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);

@@ -65,7 +65,7 @@ public class HiddenCodeForm {
         Optional<String> hiddenCode = typed.or(
                 () -> HiddenCodeCookies.scanned(request, item.verdict().code()).map(SecretText::reveal));
         Optional<CheckLocation> location = asked.city().isPresent()
-                ? new TypedCity(asked.city().get()).area().map(CheckLocation::named)
+                ? new ConsumerCityInput(asked.city().get()).area().map(CheckLocation::named)
                 : Optional.of(asked.location());
         if (hiddenCode.isEmpty()) {
             // the scan is too long ago, so the form asks for the characters

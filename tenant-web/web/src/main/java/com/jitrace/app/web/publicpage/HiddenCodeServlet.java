@@ -5,7 +5,7 @@ import com.jitrace.app.consumer.ownership.OwnableItemFinder;
 import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.goods.code.HiddenCodeLink;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import jakarta.inject.Inject;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.annotation.WebServlet;
@@ -140,7 +140,7 @@ public class HiddenCodeServlet extends HttpServlet {
 
     private static Optional<ItemPageAddress> address(String path) {
         return path.startsWith(HiddenCodeLink.PATH)
-                ? LabelText.code(path).map(code -> new ItemPageAddress(Optional.empty(), code.value()))
+                ? ScannedLabelText.code(path).map(code -> new ItemPageAddress(Optional.empty(), code.value()))
                 : ItemPageAddress.ofPath(path.replaceFirst("^/voucher", ""));
     }
 

@@ -1,15 +1,15 @@
 package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.page.BrandContent;
-import com.jitrace.app.consumer.pagefact.PageFact;
-import com.jitrace.app.consumer.verification.PackContent;
+import com.jitrace.app.consumer.pagefact.PublishedItemFact;
+import com.jitrace.app.consumer.verification.PackPageContent;
 import com.jitrace.app.consumer.verification.PlaceWording;
 import com.jitrace.app.consumer.verification.SampleVerdicts;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.extension.PackFinding;
-import com.jitrace.app.extension.ShownSection;
+import com.jitrace.app.extension.PackPageSection;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductTexts;
 import com.jitrace.app.goods.transport.EndedTransportQueries.LastPosition;
@@ -28,21 +28,21 @@ public final class ItemPage {
     private final Texts text;
     private final VerdictWording wording;
     private final PageRequest asked;
-    private final ReaderPlaceForm place;
-    private final PackContent packs;
+    private final ConsumerPlaceForm place;
+    private final PackPageContent packs;
     private final BrandContent brand;
     private final Optional<ProductTexts> productWords;
     private final List<Shown> pictures;
     private final Optional<LastPosition> lastPosition;
 
-    ItemPage(Verdict verdict, PageRequest asked, PackContent packs, BrandContent brand) {
+    ItemPage(Verdict verdict, PageRequest asked, PackPageContent packs, BrandContent brand) {
         this(verdict, asked, packs, brand, Optional.empty());
     }
 
     ItemPage(
             Verdict verdict,
             PageRequest asked,
-            PackContent packs,
+            PackPageContent packs,
             BrandContent brand,
             Optional<LastPosition> lastPosition) {
         this.lastPosition = lastPosition;
@@ -51,7 +51,7 @@ public final class ItemPage {
         this.text = asked.text();
         this.wording = new VerdictWording(verdict, text);
         this.asked = asked;
-        this.place = new ReaderPlaceForm(asked, verdict.comparison().country());
+        this.place = new ConsumerPlaceForm(asked, verdict.comparison().country());
         this.packs = packs;
         this.productWords = verdict.productAsReleased().map(sheet -> sheet.words(text));
         this.pictures = describePictures();
@@ -153,7 +153,7 @@ public final class ItemPage {
                 .toList();
     }
 
-    public List<ShownSection> packSections() {
+    public List<PackPageSection> packSections() {
         return packs.sections();
     }
 
@@ -215,14 +215,14 @@ public final class ItemPage {
     }
 
     /** The step values and files that the brand shows. */
-    public List<PageFact> itemFacts() {
+    public List<PublishedItemFact> itemFacts() {
         return verdict.packs().facts();
     }
 
     /** The pictures of this very item. */
     public List<Shown> itemPictures() {
         return itemFacts().stream()
-                .filter(PageFact::isPictureOfItem)
+                .filter(PublishedItemFact::isPictureOfItem)
                 .flatMap(fact ->
                         fact.file().stream().map(file -> new Shown(file.address(), file.address(), fact.label(text))))
                 .toList();
@@ -272,11 +272,11 @@ public final class ItemPage {
         return new SealSection(wording, brand.hasHiddenCode(), asked);
     }
 
-    public OwnerLinks owning() {
-        return new OwnerLinks(verdict, wording, brand.hasHiddenCode());
+    public OwnerAppLinks owning() {
+        return new OwnerAppLinks(verdict, wording, brand.hasHiddenCode());
     }
 
-    public ReaderPlaceForm place() {
+    public ConsumerPlaceForm place() {
         return place;
     }
 

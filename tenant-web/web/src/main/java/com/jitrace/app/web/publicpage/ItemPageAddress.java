@@ -1,7 +1,7 @@
 package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import java.net.URI;
 import java.net.URLDecoder;
@@ -38,8 +38,8 @@ record ItemPageAddress(Optional<String> gtin, String serial) {
         if (text.isEmpty() || text.length() > TYPED_CHARS_MAX) {
             return Optional.empty();
         }
-        LabelText label = LabelText.of(text);
-        Optional<PrintedSerial> exact = LabelText.printed(text)
+        ScannedLabelText label = ScannedLabelText.of(text);
+        Optional<PrintedSerial> exact = ScannedLabelText.printed(text)
                 .filter(serial -> !text.contains("://") || !text.contains(" "))
                 .filter(serial -> serial.hasGtin() && Code.read(label.serial()).isEmpty());
         if (exact.isPresent()) {

@@ -12,7 +12,7 @@ import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.address.ClientAddress;
-import com.jitrace.app.web.security.address.RegionSources;
+import com.jitrace.app.web.security.address.GeolocationSources;
 import jakarta.inject.Inject;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.annotation.WebServlet;
@@ -75,7 +75,7 @@ public class ItemServlet extends HttpServlet {
                 .map(ServedDomainCache.ServedDomain::address)
                 .orElse(baseUrl);
         PageRequest asked = PageRequest.of(address.get(), site.value(), texts(request), request::getParameter);
-        Optional<String> moved = afterTap(asked, request).or(new ReaderPlaceForm(asked, "")::onlyOne);
+        Optional<String> moved = afterTap(asked, request).or(new ConsumerPlaceForm(asked, "")::onlyOne);
         if (moved.isPresent()) {
             // the address of the page, which a consumer may share, then has neither a tap nor a typed text
             response.setStatus(HttpServletResponse.SC_SEE_OTHER);
@@ -98,7 +98,7 @@ public class ItemServlet extends HttpServlet {
 
     static PageVisit visit(HttpServletRequest request) {
         return PageVisit.of(request.getMethod(), ClientAddress.of(request), request::getHeader)
-                .withGuess(RegionSources.guess(request))
+                .withGuess(GeolocationSources.guess(request))
                 .withTap(PageRequest.tapIn(request::getParameter))
                 .withBrowser(HiddenCodeCookies.browserSecret(request));
     }

@@ -6,9 +6,9 @@ import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.geo.TimeZones;
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.transport.EndedTransportQueries.LastPosition;
-import com.jitrace.app.sync.readmodel.ReportedSteps;
+import com.jitrace.app.sync.readmodel.PartnerReportedSteps;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.publicpage.ItemPage.Fact;
 import java.util.ArrayList;
@@ -61,7 +61,7 @@ public final class JourneySection {
                             "origin.place",
                             Regions.withCity(step.city(), step.event().region(), text.language()));
                     add(facts, "origin.lot", verdict.standing().lot());
-                    LotDays days = verdict.label().days();
+                    LotDates days = verdict.label().days();
                     add(facts, "origin.made", days.made().map(wording::day).orElse(""));
                     add(
                             facts,
@@ -85,7 +85,7 @@ public final class JourneySection {
     public List<Stop> journey() {
         List<Verdict.Step> steps = verdict.journey();
         List<Stop> stops = new ArrayList<>();
-        ReportedSteps reported = new ReportedSteps(verdict.events());
+        PartnerReportedSteps reported = new PartnerReportedSteps(verdict.events());
         for (int i : shown()) {
             Verdict.Step step = steps.get(i);
             boolean forPartner = !reported.partner(i).isEmpty();
@@ -110,7 +110,7 @@ public final class JourneySection {
 
     /** The indices of the steps that are stops. */
     private List<Integer> shown() {
-        ReportedSteps reported = new ReportedSteps(verdict.events());
+        PartnerReportedSteps reported = new PartnerReportedSteps(verdict.events());
         return IntStream.range(0, verdict.journey().size())
                 .filter(at -> !reported.isMeans(at))
                 .boxed()

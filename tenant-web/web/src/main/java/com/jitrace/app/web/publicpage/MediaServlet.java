@@ -79,7 +79,8 @@ public class MediaServlet extends HttpServlet {
                         owner -> pageFiles.find(owner, path.group(1), Integer.parseInt(path.group(2)), path.group(3)))
                 .filter(found -> found.kind().ending().equals(path.group(4)));
         if (file.isPresent()) {
-            new FileAnswer(file.get(), mediaFileFinder.content(brand.orElseThrow(), file.get()), "private, no-cache")
+            new FileRangeResponder(
+                            file.get(), mediaFileFinder.content(brand.orElseThrow(), file.get()), "private, no-cache")
                     .give(request, response);
         }
         return file.isPresent();
@@ -92,7 +93,8 @@ public class MediaServlet extends HttpServlet {
                 .published(brand, path.group(2))
                 .filter(found -> found.kind().ending().equals(path.group(5)));
         if (file.isPresent()) {
-            new FileAnswer(file.get(), mediaFileFinder.content(brand, file.get()), FOR_EVER).give(request, response);
+            new FileRangeResponder(file.get(), mediaFileFinder.content(brand, file.get()), FOR_EVER)
+                    .give(request, response);
         }
         return file.isPresent();
     }

@@ -5,9 +5,9 @@ import com.jitrace.app.consumer.resolver.LinkSet;
 import com.jitrace.app.consumer.resolver.LinkTarget;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.passport.format.DppJson;
-import com.jitrace.app.passport.reading.PassportReading;
+import com.jitrace.app.passport.reading.PassportReadResult;
 import com.jitrace.app.passport.reading.PublicPassportService;
 import com.jitrace.app.passport.subject.ProductIdentifier;
 import com.jitrace.app.text.Language;
@@ -64,14 +64,15 @@ public class PassportLinks {
 
     /** The public passport of a model or lot. */
     Optional<JsonObject> find(String path) {
-        return publicPassportService.read(path, PublicPassportService.NEWEST, "") instanceof PassportReading.Shown shown
+        return publicPassportService.read(path, PublicPassportService.NEWEST, "")
+                        instanceof PassportReadResult.Shown shown
                 ? Optional.of(new DppJson(shown.passport(), base).compressed())
                 : Optional.empty();
     }
 
     /** The same for an item; for most products it reads nothing from the database. */
     Optional<JsonObject> findOfItem(ItemPageAddress address) {
-        return LabelText.code(address.serial())
+        return ScannedLabelText.code(address.serial())
                 .flatMap(codeLookup::locate)
                 .filter(item -> address.gtin().map(item.gtin().value()::equals).orElse(true))
                 .flatMap(publicPassportService::pageOf)

@@ -2,7 +2,7 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.passport.format.DppJson;
-import com.jitrace.app.passport.reading.PassportReading;
+import com.jitrace.app.passport.reading.PassportReadResult;
 import com.jitrace.app.passport.reading.PassportTranslator;
 import com.jitrace.app.passport.reading.PublicPassportService;
 import com.jitrace.app.text.Texts;
@@ -69,7 +69,7 @@ public class PassportServlet extends HttpServlet {
         Texts texts = ItemServlet.texts(request);
         response.setHeader("Vary", "Accept, Accept-Language");
         switch (publicPassportService.read(request.getRequestURI(), at, key)) {
-            case PassportReading.Shown shown ->
+            case PassportReadResult.Shown shown ->
                 show(
                         request,
                         response,
@@ -81,7 +81,7 @@ public class PassportServlet extends HttpServlet {
                                 at,
                                 key,
                                 false));
-            case PassportReading.KeyRefused refused -> {
+            case PassportReadResult.KeyRefused refused -> {
                 response.setStatus(HttpServletResponse.SC_FORBIDDEN);
                 show(
                         request,
@@ -95,13 +95,13 @@ public class PassportServlet extends HttpServlet {
                                 "",
                                 true));
             }
-            case PassportReading.UnknownCode unknown -> {
+            case PassportReadResult.UnknownCode unknown -> {
                 if (!proofOfWorkGuard.turnedAway(
                         request, response, new ItemPageAddress(Optional.empty(), unknown.code()))) {
                     notFound(request, response, texts);
                 }
             }
-            case PassportReading.NoPassport none -> notFound(request, response, texts);
+            case PassportReadResult.NoPassport none -> notFound(request, response, texts);
         }
     }
 

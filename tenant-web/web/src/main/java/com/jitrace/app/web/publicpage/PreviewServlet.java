@@ -17,7 +17,7 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.supply.assembly.BillOfMaterialService;
@@ -81,7 +81,7 @@ public class PreviewServlet extends HttpServlet {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);
             return;
         }
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         Optional<ProductData> draft = productDraftService.find(text(request, "draft"));
         Optional<Product> product = draft.isPresent() ? Optional.empty() : product(who, text(request, "product"));
         SampleVerdicts.Subject subject = new SampleVerdicts.Subject(
@@ -112,7 +112,7 @@ public class PreviewServlet extends HttpServlet {
     }
 
     /** The requested product, else the first one. */
-    private Optional<Product> product(SignedIn who, String id) {
+    private Optional<Product> product(SignedInUser who, String id) {
         return productCatalogue
                 .find(who.organisation(), id)
                 .or(() -> productCatalogue.all(who.organisation()).stream().findFirst());
@@ -131,7 +131,7 @@ public class PreviewServlet extends HttpServlet {
     }
 
     /** The texts in the request, else the saved ones. */
-    private Optional<BrandPresentationService.Shown> words(HttpServletRequest request, SignedIn who, Texts reader) {
+    private Optional<BrandPresentationService.Shown> words(HttpServletRequest request, SignedInUser who, Texts reader) {
         if (request.getParameter("greeting") == null) {
             return brandPresentationService.read(who.organisation(), reader);
         }

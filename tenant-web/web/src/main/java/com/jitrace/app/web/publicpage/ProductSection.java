@@ -3,8 +3,8 @@ package com.jitrace.app.web.publicpage;
 import com.jitrace.app.consumer.campaign.VoucherOffer;
 import com.jitrace.app.consumer.page.BrandContent;
 import com.jitrace.app.consumer.verification.VerdictWording;
+import com.jitrace.app.goods.catalogue.BrandAppearance;
 import com.jitrace.app.goods.catalogue.BrandLink;
-import com.jitrace.app.goods.catalogue.BrandLook;
 import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import com.jitrace.app.goods.catalogue.BrandText;
 import com.jitrace.app.goods.catalogue.ProductData;
@@ -28,7 +28,7 @@ public final class ProductSection {
         this.brand = brand;
     }
 
-    public BrandLook look() {
+    public BrandAppearance look() {
         return wording.warns() ? brand.look().besideWarning() : brand.look();
     }
 

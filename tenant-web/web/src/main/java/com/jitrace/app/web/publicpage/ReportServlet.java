@@ -2,8 +2,8 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ProblemReportService;
+import com.jitrace.app.consumer.report.ReportDescription;
 import com.jitrace.app.consumer.report.ReportKind;
-import com.jitrace.app.consumer.report.ReportWords;
 import com.jitrace.app.consumer.report.ReportedPlace;
 import com.jitrace.app.consumer.reportpdf.VerdictCaptureService;
 import com.jitrace.app.limit.NoFreeSlotException;
@@ -127,7 +127,7 @@ public class ReportServlet extends HttpServlet {
             show(request, response, page);
             return;
         }
-        ReportWords words = new ReportWords(
+        ReportDescription words = new ReportDescription(
                 kind.get(),
                 text(request, "details"),
                 text(request, "shop"),

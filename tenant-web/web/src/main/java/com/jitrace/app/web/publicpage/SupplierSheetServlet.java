@@ -3,10 +3,10 @@ package com.jitrace.app.web.publicpage;
 import com.jitrace.app.limit.NoFreeSlotException;
 import com.jitrace.app.supply.purchasing.OrderLinkService;
 import com.jitrace.app.supply.purchasing.OrderSheetService;
-import com.jitrace.app.supply.registration.SheetColumns;
+import com.jitrace.app.supply.registration.SupplierSheetColumns;
 import com.jitrace.app.sync.chainstatus.ChainUnavailableException;
+import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.SaveResult;
-import com.jitrace.app.table.TableKind;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.template.Templates;
 import jakarta.inject.Inject;
@@ -53,7 +53,7 @@ public class SupplierSheetServlet extends HttpServlet {
             response.setContentType("text/csv; charset=utf-8");
             response.setHeader("Content-Disposition", "attachment; filename=\"parts.csv\"");
             response.getOutputStream()
-                    .write(SheetColumns.template(link.get().target().specification(), false, texts));
+                    .write(SupplierSheetColumns.template(link.get().target().specification(), false, texts));
         } else {
             show(request, response, texts, link, List.of(), List.of());
         }
@@ -120,7 +120,7 @@ public class SupplierSheetServlet extends HttpServlet {
         try (InputStream rows = sheet.get().getInputStream();
                 InputStream files =
                         archive.isPresent() ? archive.get().getInputStream() : InputStream.nullInputStream()) {
-            return sheets.upload(link, rows.readNBytes(TableKind.BYTES_MAX + 1), archive.map(any -> files));
+            return sheets.upload(link, rows.readNBytes(ImportTableLimits.BYTES_MAX + 1), archive.map(any -> files));
         }
     }
 

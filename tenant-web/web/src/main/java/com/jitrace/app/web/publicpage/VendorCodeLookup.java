@@ -2,7 +2,7 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.verification.PublicSerialLookup;
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.governance.branddomain.ServedDomainCache;
 import com.jitrace.app.governance.branddomain.ServedDomainCache.ServedDomain;
@@ -39,11 +39,11 @@ public class VendorCodeLookup {
      * @param asked the domain of the request; otherwise the host of a link counts
      */
     public Optional<Lookup> look(Optional<ServedDomain> asked, String typed) {
-        return LabelText.printed(typed)
+        return ScannedLabelText.printed(typed)
                 .filter(serial -> !serial.hasGtin())
                 .flatMap(serial -> asked.or(
                                 () -> servedDomainCache.find(serial.text().split("[/?#]", 2)[0]))
-                        .filter(domain -> LabelText.code(typed)
+                        .filter(domain -> ScannedLabelText.code(typed)
                                 .flatMap(codeLookup::issuer)
                                 .isEmpty())
                         .flatMap(domain -> publicSerialLookup
@@ -64,7 +64,7 @@ public class VendorCodeLookup {
         // the syntax of Digital Links lets a vendor put a path of its own before the GTIN
         int gtin = rawPath.indexOf("/01/");
         if (gtin > 0
-                && LabelText.printed("https://" + domain.name() + rawPath)
+                && ScannedLabelText.printed("https://" + domain.name() + rawPath)
                         .filter(PrintedSerial::hasGtin)
                         .isPresent()) {
             return Optional.of(rawPath.substring(gtin) + (query == null ? "" : "?" + query));
@@ -72,7 +72,7 @@ public class VendorCodeLookup {
         List<String> texts =
                 new ArrayList<>(List.of("https://" + domain.name() + rawPath + (query == null ? "" : "?" + query)));
         if (rawPath.startsWith("/c/")) {
-            texts.add(LabelText.unescaped(rawPath.substring("/c/".length())));
+            texts.add(ScannedLabelText.unescaped(rawPath.substring("/c/".length())));
         }
         List<Lookup> found = texts.stream()
                 .flatMap(text -> look(Optional.of(domain), text).stream())

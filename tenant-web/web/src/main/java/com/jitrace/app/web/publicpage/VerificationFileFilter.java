@@ -2,8 +2,8 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.governance.branddomain.ServedDomainCache;
+import com.jitrace.app.governance.filing.DomainVerificationFile;
 import com.jitrace.app.governance.filing.FilingService;
-import com.jitrace.app.governance.filing.VerificationFile;
 import jakarta.inject.Inject;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
@@ -38,7 +38,7 @@ public class VerificationFileFilter implements Filter {
     @Override
     public void doFilter(ServletRequest request, ServletResponse rawResponse, FilterChain chain)
             throws IOException, ServletException {
-        Optional<VerificationFile> file = fileFor((HttpServletRequest) request);
+        Optional<DomainVerificationFile> file = fileFor((HttpServletRequest) request);
         if (file.isEmpty()) {
             chain.doFilter(request, rawResponse);
             return;
@@ -53,9 +53,9 @@ public class VerificationFileFilter implements Filter {
         response.getOutputStream().write(content);
     }
 
-    private Optional<VerificationFile> fileFor(HttpServletRequest request) {
+    private Optional<DomainVerificationFile> fileFor(HttpServletRequest request) {
         String path = request.getRequestURI();
-        if (!READS.contains(request.getMethod()) || !VerificationFile.isName(path.substring(1))) {
+        if (!READS.contains(request.getMethod()) || !DomainVerificationFile.isName(path.substring(1))) {
             return Optional.empty();
         }
         return Optional.ofNullable(request.getHeader("Host"))

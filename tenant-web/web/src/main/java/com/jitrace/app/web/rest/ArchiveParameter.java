@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest;
 
-import com.jitrace.app.goods.media.FileArchive;
+import com.jitrace.app.goods.media.UploadedZip;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import jakarta.ws.rs.QueryParam;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -13,6 +13,6 @@ public class ArchiveParameter {
     private @Nullable String id;
 
     public ImportOptions in(ImportOptions options) {
-        return id == null ? options : options.with(FileArchive.OPTION, id);
+        return id == null ? options : options.with(UploadedZip.OPTION, id);
     }
 }

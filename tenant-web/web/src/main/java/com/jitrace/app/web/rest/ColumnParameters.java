@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest;
 
 import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.importing.ImportOptions;
-import com.jitrace.app.table.NamedChoices;
+import com.jitrace.app.table.NamedColumnChoices;
 import jakarta.ws.rs.QueryParam;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -29,8 +29,8 @@ public class ColumnParameters {
                     "The header of a column that marks rows to leave out; in movements and part records they are faults")
     private List<String> skipped = List.of();
 
-    public NamedChoices choices() {
-        return new NamedChoices(matched, ignored, accepted, skipped);
+    public NamedColumnChoices choices() {
+        return new NamedColumnChoices(matched, ignored, accepted, skipped);
     }
 
     public DirectImportService.FileRequest in(String kind, ImportOptions options) {

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest;
 
-import com.jitrace.app.extension.FieldType;
 import com.jitrace.app.extension.PackField;
+import com.jitrace.app.extension.PackFieldType;
 import com.jitrace.app.text.Language;
 import com.jitrace.spi.Unit;
 import java.util.List;
@@ -13,7 +13,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 public record FieldResponse(
         @Schema(description = "pack.attribute") String name,
         String label,
-        FieldType type,
+        PackFieldType type,
         boolean required,
         Optional<String> unit,
         Optional<String> help,

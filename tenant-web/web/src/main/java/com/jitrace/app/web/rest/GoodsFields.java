@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest;
 
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -22,17 +22,17 @@ public interface GoodsFields {
     @Schema(description = "The last item of the range")
     Optional<Integer> last();
 
-    default Selection selection() {
+    default GoodsSelection selection() {
         if (codes().isPresent()) {
-            return new Selection.Codes(codes().get());
+            return new GoodsSelection.Codes(codes().get());
         }
         if (unit().isPresent()) {
-            return new Selection.OfUnit(unit().get());
+            return new GoodsSelection.OfUnit(unit().get());
         }
         String batch = batch().orElseThrow(() -> RequestValidation.refuse(
                 "FIELD_MISSING",
                 "Name the goods: \"codes\" (codes and SSCCs), \"unit\", or \"batch\" with \"first\" and \"last\"."));
-        return new Selection.Range(
+        return new GoodsSelection.Range(
                 batch, RequestValidation.whole(first(), "first"), RequestValidation.whole(last(), "last"));
     }
 }

@@ -48,7 +48,7 @@ public class JsonResponseFilter implements ContainerResponseFilter {
                 entity instanceof Record && response.getStatusInfo().getFamily() == Response.Status.Family.SUCCESSFUL;
         response.setEntity(text(
                 entity,
-                namesIgnored && request.getProperty(SentFields.ATTRIBUTE) instanceof SentFields sent
+                namesIgnored && request.getProperty(SentRequestFields.ATTRIBUTE) instanceof SentRequestFields sent
                         ? sent.ignored()
                         : List.of()));
     }

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.text.Texts;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -29,7 +29,7 @@ public record ListResponse(
         return of(file.outcome(), file.check().notes());
     }
 
-    private static Response of(SaveResult outcome, List<Sentence> notes) {
+    private static Response of(SaveResult outcome, List<LocalisableMessage> notes) {
         return switch (outcome) {
             case SaveResult.Stored stored ->
                 Response.ok(new ListResponse(stored.ids(), stored.added(), stored.changed(), NoteResponse.of(notes)))

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest;
 
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.text.Texts;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +10,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 @Schema(name = "Note", description = "How a file was read")
 public record NoteResponse(String code, String detail) {
     /** Empty without notes, so that the answer leaves the field out. */
-    public static Optional<List<NoteResponse>> of(List<Sentence> notes) {
+    public static Optional<List<NoteResponse>> of(List<LocalisableMessage> notes) {
         return RestResponses.unlessEmpty(notes.stream()
                 .map(note -> new NoteResponse(note.key(), note.in(Texts.in(Language.ENGLISH))))
                 .toList());

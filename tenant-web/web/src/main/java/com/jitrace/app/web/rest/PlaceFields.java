@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest;
 
-import com.jitrace.app.geo.TypedPlace;
+import com.jitrace.app.geo.UnresolvedPlaceInput;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.text.Language;
 import jakarta.ws.rs.WebApplicationException;
@@ -19,11 +19,11 @@ public interface PlaceFields {
 
     /** Empty without a region; refuses a place that is not known. */
     default Optional<PlaceInput> where() {
-        return region().map(region -> new TypedPlace(region, city().orElse("")))
+        return region().map(region -> new UnresolvedPlaceInput(region, city().orElse("")))
                 .map(typed -> PlaceInput.read(typed).orElseThrow(() -> refusal(typed)));
     }
 
-    private static WebApplicationException refusal(TypedPlace typed) {
+    private static WebApplicationException refusal(UnresolvedPlaceInput typed) {
         String choices = typed.certain().isEmpty() ? typed.choicesAsTyped(Language.ENGLISH) : "";
         return RequestValidation.refuse(
                 "PLACE",

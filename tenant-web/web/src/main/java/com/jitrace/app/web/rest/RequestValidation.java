@@ -1,10 +1,10 @@
 package com.jitrace.app.web.rest;
 
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.text.DateTimeInput;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.WrittenTime;
 import com.jitrace.app.web.security.Problem;
-import com.jitrace.app.web.security.RestProblems;
+import com.jitrace.app.web.security.RestExceptionMapper;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
@@ -48,8 +48,8 @@ public final class RequestValidation {
         if (value instanceof JsonNumber number) {
             return Optional.of(number).filter(JsonNumber::isIntegral).map(whole -> (long) whole.doubleValue());
         }
-        List<WrittenTime> meanings =
-                value instanceof JsonString text ? WrittenTime.meanings(text.getString()) : List.of();
+        List<DateTimeInput> meanings =
+                value instanceof JsonString text ? DateTimeInput.meanings(text.getString()) : List.of();
         return meanings.size() == 1 ? Optional.of(meanings.getFirst().millis(ZoneOffset.UTC, now)) : Optional.empty();
     }
 
@@ -80,10 +80,10 @@ public final class RequestValidation {
     }
 
     public static WebApplicationException refuse(String code, String detail) {
-        return new WebApplicationException(RestProblems.response(new Problem(400, code, "Bad request", detail)));
+        return new WebApplicationException(RestExceptionMapper.response(new Problem(400, code, "Bad request", detail)));
     }
 
     public static WebApplicationException notFound() {
-        return new WebApplicationException(RestProblems.response(Problem.of(404)));
+        return new WebApplicationException(RestExceptionMapper.response(Problem.of(404)));
     }
 }

@@ -1,13 +1,13 @@
 package com.jitrace.app.web.rest;
 
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.organisation.idempotency.KeyedAnswer;
-import com.jitrace.app.organisation.idempotency.StoredAnswer;
+import com.jitrace.app.organisation.idempotency.IdempotentAnswer;
+import com.jitrace.app.organisation.idempotency.StoredIdempotentAnswer;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.security.IdempotencyFilter;
 import com.jitrace.app.web.security.Problem;
@@ -45,7 +45,7 @@ public final class RestResponses {
             this(subject, code, detail, Optional.empty());
         }
 
-        public static Fault of(String subject, Refusal refusal) {
+        public static Fault of(String subject, MovementRefusal refusal) {
             Fault worded = fault(refusal, List.of(), Texts.in(Language.ENGLISH));
             return new Fault(subject, worded.code(), worded.detail());
         }
@@ -89,7 +89,8 @@ public final class RestResponses {
     }
 
     /** @param sent the request's codes by the refusal that they have */
-    public static Response recorded(RecordingResult recorded, Language language, Map<Refusal, List<String>> sent) {
+    public static Response recorded(
+            RecordingResult recorded, Language language, Map<MovementRefusal, List<String>> sent) {
         return switch (recorded) {
             case RecordingResult.Waiting waiting ->
                 accepted(submitted(waiting, language), waiting.outboxIds().getFirst());
@@ -105,14 +106,14 @@ public final class RestResponses {
     }
 
     /** For a request with an idempotency key: the answer of {@link #recorded} as it will be sent, before the work is done. */
-    public static Optional<KeyedAnswer<RecordingResult.Waiting>> keyed(
+    public static Optional<IdempotentAnswer<RecordingResult.Waiting>> keyed(
             HttpServletRequest request, UriInfo address, Language language) {
         return IdempotencyFilter.attemptOf(request).map(attempt -> {
             URI submissions = address.getBaseUri().resolve(SUBMISSIONS);
-            List<String> ignored = SentFields.of(request).ignored();
-            return new KeyedAnswer<>(
+            List<String> ignored = SentRequestFields.of(request).ignored();
+            return new IdempotentAnswer<>(
                     attempt,
-                    waiting -> new StoredAnswer(
+                    waiting -> new StoredIdempotentAnswer(
                             Response.Status.ACCEPTED.getStatusCode(),
                             Optional.of(
                                     submissions.toString() + waiting.outboxIds().getFirst()),
@@ -127,12 +128,12 @@ public final class RestResponses {
                 waiting.outboxIds(), Optional.of(waiting.items()), FindingResponse.of(waiting, language));
     }
 
-    private static Fault fault(Refusal refusal, List<String> sent, Texts texts) {
+    private static Fault fault(MovementRefusal refusal, List<String> sent, Texts texts) {
         String detail = refusal.blocked()
                 .map(one -> {
                     int count = one.goods().count();
                     String name = count == 1 && !sent.isEmpty()
-                            ? LabelText.shown(sent.getFirst(), Code::value)
+                            ? ScannedLabelText.shown(sent.getFirst(), Code::value)
                             : refusal.subject();
                     return refusal.sentence(texts, name, count, one.other());
                 })
@@ -156,7 +157,7 @@ public final class RestResponses {
                 .build();
     }
 
-    public static Response notImported(String code, Sentence why) {
+    public static Response notImported(String code, LocalisableMessage why) {
         return refused(
                 "NOT_IMPORTED",
                 "Nothing was imported",

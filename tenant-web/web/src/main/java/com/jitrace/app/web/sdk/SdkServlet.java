@@ -2,9 +2,9 @@ package com.jitrace.app.web.sdk;
 
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.security.HttpRefusal;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.ProblemWriter;
-import com.jitrace.app.web.security.Refusal;
 import com.jitrace.app.web.security.WebSettings;
 import com.jitrace.app.web.template.Templates;
 import jakarta.inject.Inject;
@@ -49,7 +49,7 @@ public class SdkServlet extends HttpServlet {
         } else if (path.isEmpty()) {
             sendPage(request, response);
         } else {
-            ProblemWriter.answer(request, response, Refusal.of(Problem.of(404)));
+            ProblemWriter.answer(request, response, HttpRefusal.of(Problem.of(404)));
         }
     }
 
@@ -58,7 +58,7 @@ public class SdkServlet extends HttpServlet {
         if (id.matches(PackTemplate.ID_PATTERN)) {
             send(template.zip(id, settings.baseUrl()), "application/zip", response);
         } else {
-            ProblemWriter.answer(request, response, Refusal.of(WRONG_ID));
+            ProblemWriter.answer(request, response, HttpRefusal.of(WRONG_ID));
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.Set;
 
 /**
  * The limit for a request's body in bytes, depending on its page or its {@link BodyLimit}. A larger Content-Length is refused unread; a body without one is cut off by {@link
- * LimitedBody}.
+ * LimitedBodyStream}.
  */
 final class BodyRule implements Rule {
     static final long FORM_BYTES_MAX = 1L << 20;
@@ -36,21 +36,21 @@ final class BodyRule implements Rule {
     }
 
     @Override
-    public Optional<Refusal> refuse(RequestFacts asked) {
+    public Optional<HttpRefusal> refuse(RequestFacts asked) {
         long limit = limit(asked);
         if (asked.contentLength() > limit) {
             return Optional.of(tooLarge(limit));
         }
         // The container reads form fields before this limit applies, so a form of unknown length must be refused.
         if (asked.chunked() && isForm(asked.contentType())) {
-            return Optional.of(
-                    Refusal.of(new Problem(411, "LENGTH", "Length required", "Send a form with its Content-Length.")));
+            return Optional.of(HttpRefusal.of(
+                    new Problem(411, "LENGTH", "Length required", "Send a form with its Content-Length.")));
         }
         return Optional.empty();
     }
 
-    static Refusal tooLarge(long limit) {
-        return new Refusal(
+    static HttpRefusal tooLarge(long limit) {
+        return new HttpRefusal(
                 new Problem(413, "BODY_TOO_LARGE", "Body too large", "At most " + limit + " bytes are taken here."),
                 Map.of("Connection", "close"));
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.security;
 
-import com.jitrace.app.exchange.epcis.format.DocumentLimits;
+import com.jitrace.app.exchange.epcis.format.LimitedDocumentStream;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import java.util.regex.Pattern;
 
@@ -23,8 +23,8 @@ final class EpcisPaths {
 
     static long bodyBytesMax(String path) {
         if (path.startsWith("/epcis/capture")) {
-            return DocumentLimits.DOCUMENT_BYTES_MAX;
+            return LimitedDocumentStream.DOCUMENT_BYTES_MAX;
         }
-        return path.startsWith("/epcis/events") ? DocumentLimits.EVENT_BYTES_MAX : BodyRule.DEFAULT_BYTES_MAX;
+        return path.startsWith("/epcis/events") ? LimitedDocumentStream.EVENT_BYTES_MAX : BodyRule.DEFAULT_BYTES_MAX;
     }
 }

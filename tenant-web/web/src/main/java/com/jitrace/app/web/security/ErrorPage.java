@@ -12,7 +12,7 @@ public class ErrorPage extends HttpServlet {
     @Override
     protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
         if (request.getDispatcherType() != DispatcherType.ERROR) {
-            ProblemWriter.answer(request, response, Refusal.of(Problem.of(404)));
+            ProblemWriter.answer(request, response, HttpRefusal.of(Problem.of(404)));
             return;
         }
         Object thrown = request.getAttribute(RequestDispatcher.ERROR_EXCEPTION);
@@ -22,7 +22,7 @@ public class ErrorPage extends HttpServlet {
                     request, response, ExceptionResponses.explain(trouble, request.getUserPrincipal() != null));
         } else {
             int code = status instanceof Integer number && number >= 400 ? number : 500;
-            ProblemWriter.answer(request, response, Refusal.of(Problem.of(code)));
+            ProblemWriter.answer(request, response, HttpRefusal.of(Problem.of(code)));
         }
     }
 }

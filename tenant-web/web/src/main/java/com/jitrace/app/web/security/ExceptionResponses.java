@@ -47,7 +47,7 @@ final class ExceptionResponses {
 
     private ExceptionResponses() {}
 
-    static Refusal explain(Throwable thrown, boolean signedIn) {
+    static HttpRefusal explain(Throwable thrown, boolean signedIn) {
         @Nullable Throwable cause = thrown;
         for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++) {
             if (cause instanceof AccessDeniedException) {
@@ -57,7 +57,7 @@ final class ExceptionResponses {
                 return standsStill(still);
             }
             if (cause instanceof FactorRequiredException) {
-                return Refusal.of(new Problem(
+                return HttpRefusal.of(new Problem(
                         403,
                         "SECOND_FACTOR",
                         "Confirm that it is you",
@@ -73,7 +73,7 @@ final class ExceptionResponses {
             if (cause instanceof UnreadableJsonException unreadable) {
                 return unreadable(String.valueOf(unreadable.getMessage()));
             }
-            if (cause instanceof LimitedBody.TooLarge large) {
+            if (cause instanceof LimitedBodyStream.TooLarge large) {
                 return BodyRule.tooLarge(large.bytesMax());
             }
             if (cause instanceof ConstraintViolationException broken && broken.getErrorCode() == DUPLICATE_KEY) {
@@ -81,7 +81,7 @@ final class ExceptionResponses {
             }
             String name = cause.getClass().getSimpleName();
             if (name.equals("ViewExpiredException")) {
-                return Refusal.of(new Problem(
+                return HttpRefusal.of(new Problem(
                         409, "PAGE_EXPIRED", "This page is too old", "Open the page again and repeat the last step."));
             }
             if (name.equals("IllegalStateException")
@@ -90,7 +90,7 @@ final class ExceptionResponses {
                 return BodyRule.tooLarge(BodyRule.UPLOAD_BYTES_MAX);
             }
             if (BAD_INPUT.contains(name) || cause.getClass().getName().equals(INVALID_VALUE)) {
-                return Refusal.of(Problem.of(400));
+                return HttpRefusal.of(Problem.of(400));
             }
             cause = cause.getCause();
         }
@@ -101,19 +101,19 @@ final class ExceptionResponses {
         return TransactionConflict.isIn(thrown) ? busy() : broken(thrown);
     }
 
-    static Refusal notAllowed(boolean signedIn) {
+    static HttpRefusal notAllowed(boolean signedIn) {
         return signedIn
-                ? Refusal.of(Problem.of(403))
-                : new Refusal(Problem.of(401), Map.of("WWW-Authenticate", "Bearer"));
+                ? HttpRefusal.of(Problem.of(403))
+                : new HttpRefusal(Problem.of(401), Map.of("WWW-Authenticate", "Bearer"));
     }
 
-    private static Refusal unreadable(String why) {
+    private static HttpRefusal unreadable(String why) {
         LOG.log(Level.INFO, "a request's body was refused: " + why);
-        return Refusal.of(new Problem(400, "BAD_REQUEST", "Bad request", why));
+        return HttpRefusal.of(new Problem(400, "BAD_REQUEST", "Bad request", why));
     }
 
-    private static Refusal standsStill(ChainUnavailableException still) {
-        return new Refusal(
+    private static HttpRefusal standsStill(ChainUnavailableException still) {
+        return new HttpRefusal(
                 new Problem(
                         503,
                         "STANDSTILL",
@@ -123,8 +123,8 @@ final class ExceptionResponses {
                 Map.of("Retry-After", String.valueOf(ChainUnavailableException.RETRY_AFTER_SECONDS)));
     }
 
-    private static Refusal busy() {
-        return new Refusal(
+    private static HttpRefusal busy() {
+        return new HttpRefusal(
                 new Problem(
                         503,
                         "BUSY",
@@ -134,9 +134,9 @@ final class ExceptionResponses {
                 Map.of("Retry-After", String.valueOf(NoFreeSlotException.RETRY_AFTER_SECONDS)));
     }
 
-    private static Refusal databaseAway(Throwable why) {
+    private static HttpRefusal databaseAway(Throwable why) {
         LOG.log(Level.WARNING, "a request failed because the database is unavailable: {0}", why.getMessage());
-        return new Refusal(
+        return new HttpRefusal(
                 new Problem(
                         503,
                         "DATABASE",
@@ -146,9 +146,9 @@ final class ExceptionResponses {
                 Map.of("Retry-After", String.valueOf(NoFreeSlotException.RETRY_AFTER_SECONDS)));
     }
 
-    private static Refusal savedMeanwhile(Throwable thrown) {
+    private static HttpRefusal savedMeanwhile(Throwable thrown) {
         LOG.log(Level.INFO, "a request lost a race for a unique key", thrown);
-        return Refusal.of(new Problem(
+        return HttpRefusal.of(new Problem(
                 409,
                 "SAVED_MEANWHILE",
                 "Somebody was faster",
@@ -156,10 +156,10 @@ final class ExceptionResponses {
                         + " step if it is still needed."));
     }
 
-    private static Refusal broken(Throwable thrown) {
+    private static HttpRefusal broken(Throwable thrown) {
         String reference = RequestId.current().orElse("none");
         LOG.log(Level.ERROR, "request failed, reference " + reference, thrown);
-        return Refusal.of(new Problem(
+        return HttpRefusal.of(new Problem(
                 500,
                 "BROKEN",
                 "Something broke on our side",

@@ -41,9 +41,9 @@ final class HostRule implements Rule {
     }
 
     @Override
-    public Optional<Refusal> refuse(RequestFacts asked) {
+    public Optional<HttpRefusal> refuse(RequestFacts asked) {
         if (asked.host().isBlank()) {
-            return Optional.of(Refusal.of(new Problem(400, "HOST", "Host missing", "Send a Host header.")));
+            return Optional.of(HttpRefusal.of(new Problem(400, "HOST", "Host missing", "Send a Host header.")));
         }
         return hosts.contains(asked.host().toLowerCase(Locale.ROOT)) || answersAnywhere(asked.path())
                 ? Optional.empty()
@@ -59,7 +59,7 @@ final class HostRule implements Rule {
     }
 
     /** A refusal with a link to the address at which the request would be accepted. */
-    Refusal elsewhere(int status, String code, String title) {
-        return Refusal.to(site, new Problem(status, code, title, "Open this site at " + site + "."));
+    HttpRefusal elsewhere(int status, String code, String title) {
+        return HttpRefusal.to(site, new Problem(status, code, title, "Open this site at " + site + "."));
     }
 }

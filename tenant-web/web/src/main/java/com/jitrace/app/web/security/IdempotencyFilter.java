@@ -1,12 +1,12 @@
 package com.jitrace.app.web.security;
 
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.idempotency.IdempotencyKeyService;
-import com.jitrace.app.organisation.idempotency.KeyState;
-import com.jitrace.app.organisation.idempotency.KeyedAttempt;
+import com.jitrace.app.organisation.idempotency.IdempotencyKeyState;
+import com.jitrace.app.organisation.idempotency.IdempotentAttempt;
 import com.jitrace.app.organisation.idempotency.KeyedRequest;
-import com.jitrace.app.organisation.idempotency.StoredAnswer;
+import com.jitrace.app.organisation.idempotency.StoredIdempotentAnswer;
 import jakarta.inject.Inject;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
@@ -43,7 +43,7 @@ public class IdempotencyFilter implements Filter {
     static final String HEADER = "Idempotency-Key";
     private static final Problem CONFLICT = new Problem(
             409, "IDEMPOTENCY_CONFLICT", "Key already used", "This Idempotency-Key was sent with another request.");
-    private static final Refusal IN_PROGRESS = new Refusal(
+    private static final HttpRefusal IN_PROGRESS = new HttpRefusal(
             new Problem(
                     409,
                     "IDEMPOTENCY_IN_PROGRESS",
@@ -77,7 +77,7 @@ public class IdempotencyFilter implements Filter {
             chain.doFilter(request, response);
             return;
         }
-        Optional<SignedIn> who = currentUser.who();
+        Optional<SignedInUser> who = currentUser.who();
         if (who.isEmpty()) {
             chain.doFilter(request, response);
             return;
@@ -105,10 +105,10 @@ public class IdempotencyFilter implements Filter {
 
     private void once(RepeatableRequest request, HttpServletResponse response, FilterChain chain, KeyedRequest keyed)
             throws IOException, ServletException {
-        KeyState state = SALES.contains(path(request))
+        IdempotencyKeyState state = SALES.contains(path(request))
                 ? idempotencyKeyService.openUnread(keyed)
                 : idempotencyKeyService.open(keyed);
-        if (state instanceof KeyState.Unused(KeyedAttempt attempt)) {
+        if (state instanceof IdempotencyKeyState.Unused(IdempotentAttempt attempt)) {
             RememberedResponse answer = work(request, response, chain, attempt);
             if (!attempt.wasOvertaken()) {
                 answer.send();
@@ -119,16 +119,16 @@ public class IdempotencyFilter implements Filter {
             state = idempotencyKeyService.stored(keyed);
         }
         switch (state) {
-            case KeyState.Unused unused -> throw new IllegalStateException("a stored key is not unused");
-            case KeyState.Answered(StoredAnswer answer) -> replay(response, answer);
-            case KeyState.Conflict() -> refuse(request, response, CONFLICT);
-            case KeyState.InProgress() -> ProblemWriter.answer(request, response, IN_PROGRESS);
-            case KeyState.Interrupted() -> refuse(request, response, INTERRUPTED);
+            case IdempotencyKeyState.Unused unused -> throw new IllegalStateException("a stored key is not unused");
+            case IdempotencyKeyState.Answered(StoredIdempotentAnswer answer) -> replay(response, answer);
+            case IdempotencyKeyState.Conflict() -> refuse(request, response, CONFLICT);
+            case IdempotencyKeyState.InProgress() -> ProblemWriter.answer(request, response, IN_PROGRESS);
+            case IdempotencyKeyState.Interrupted() -> refuse(request, response, INTERRUPTED);
         }
     }
 
     private static RememberedResponse work(
-            HttpServletRequest request, HttpServletResponse response, FilterChain chain, KeyedAttempt attempt)
+            HttpServletRequest request, HttpServletResponse response, FilterChain chain, IdempotentAttempt attempt)
             throws IOException, ServletException {
         RememberedResponse remembered = new RememberedResponse(response);
         try (attempt) {
@@ -140,18 +140,18 @@ public class IdempotencyFilter implements Filter {
     }
 
     /** The attempt of a request with a key that is not answered yet. */
-    public static Optional<KeyedAttempt> attemptOf(HttpServletRequest request) {
+    public static Optional<IdempotentAttempt> attemptOf(HttpServletRequest request) {
         return request.getAttribute(Running.ATTRIBUTE) instanceof Running running
                 ? Optional.of(running.attempt())
                 : Optional.empty();
     }
 
     /** A request whose answer is not known yet. */
-    record Running(KeyedAttempt attempt, String path) {
+    record Running(IdempotentAttempt attempt, String path) {
         static final String ATTRIBUTE = Running.class.getName();
 
         /** Commits the work with its answer; a server error rolls it back. */
-        void end(StoredAnswer answer) {
+        void end(StoredIdempotentAnswer answer) {
             if (answer.status() < HttpServletResponse.SC_INTERNAL_SERVER_ERROR) {
                 attempt.finish(withoutSecret(path, answer));
             } else {
@@ -161,10 +161,10 @@ public class IdempotencyFilter implements Filter {
     }
 
     /** The answer for a repeated request, without the secret of a new key or link. */
-    private static StoredAnswer withoutSecret(String path, StoredAnswer answer) {
+    private static StoredIdempotentAnswer withoutSecret(String path, StoredIdempotentAnswer answer) {
         boolean secret = SECRET_PATHS.matcher(path).matches();
         return secret && answer.status() < HttpServletResponse.SC_BAD_REQUEST
-                ? new StoredAnswer(
+                ? new StoredIdempotentAnswer(
                         answer.status(),
                         answer.location().filter(location -> !location.contains("/links/")),
                         Optional.empty(),
@@ -177,7 +177,7 @@ public class IdempotencyFilter implements Filter {
         return SLASHES_AT_END.matcher(request.getRequestURI()).replaceFirst("");
     }
 
-    private static void replay(HttpServletResponse response, StoredAnswer answer) throws IOException {
+    private static void replay(HttpServletResponse response, StoredIdempotentAnswer answer) throws IOException {
         response.setStatus(answer.status());
         answer.location().ifPresent(location -> response.setHeader("Location", location));
         answer.contentType().ifPresent(response::setContentType);
@@ -188,7 +188,7 @@ public class IdempotencyFilter implements Filter {
 
     private static void refuse(HttpServletRequest request, HttpServletResponse response, Problem problem)
             throws IOException {
-        ProblemWriter.answer(request, response, Refusal.of(problem));
+        ProblemWriter.answer(request, response, HttpRefusal.of(problem));
     }
 
     private static String hash(RepeatableRequest request) throws IOException {

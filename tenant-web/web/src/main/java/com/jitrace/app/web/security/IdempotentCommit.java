@@ -1,6 +1,6 @@
 package com.jitrace.app.web.security;
 
-import com.jitrace.app.organisation.idempotency.StoredAnswer;
+import com.jitrace.app.organisation.idempotency.StoredIdempotentAnswer;
 import jakarta.annotation.Priority;
 import jakarta.json.JsonValue;
 import jakarta.ws.rs.container.ContainerRequestContext;
@@ -36,8 +36,8 @@ public class IdempotentCommit implements ContainerResponseFilter {
         }
     }
 
-    private static StoredAnswer answer(ContainerResponseContext response, String body) {
-        return new StoredAnswer(
+    private static StoredIdempotentAnswer answer(ContainerResponseContext response, String body) {
+        return new StoredIdempotentAnswer(
                 response.getStatus(),
                 Optional.ofNullable(response.getHeaderString("Location")),
                 Optional.ofNullable(response.getMediaType())

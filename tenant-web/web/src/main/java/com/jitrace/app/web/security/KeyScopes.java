@@ -17,7 +17,7 @@ final class KeyScopes {
     }
 
     /** @param presented the scopes of the key in the request, or null when there is none */
-    Optional<Refusal> refuse(RequestFacts asked, @Nullable Object presented) {
+    Optional<HttpRefusal> refuse(RequestFacts asked, @Nullable Object presented) {
         if (!(presented instanceof Set<?> scopes)) {
             return Optional.empty();
         }
@@ -36,13 +36,13 @@ final class KeyScopes {
                 .orElse(asked.reads() ? ApiKeyScope.READ : ApiKeyScope.ALL);
     }
 
-    static Optional<Refusal> refuseWithout(ApiKeyScope needed, Set<?> scopes) {
+    static Optional<HttpRefusal> refuseWithout(ApiKeyScope needed, Set<?> scopes) {
         return scopes.contains(ApiKeyScope.ALL) || scopes.contains(needed)
                 ? Optional.empty()
                 : refused("This key is not for that; it needs the scope " + needed + ".");
     }
 
-    private static Optional<Refusal> refused(String detail) {
-        return Optional.of(Refusal.of(new Problem(403, "SCOPE", "Not what this key is for", detail)));
+    private static Optional<HttpRefusal> refused(String detail) {
+        return Optional.of(HttpRefusal.of(new Problem(403, "SCOPE", "Not what this key is for", detail)));
     }
 }

@@ -23,7 +23,7 @@ final class LimitedRequest extends HttpServletRequestWrapper {
     @Override
     public ServletInputStream getInputStream() throws IOException {
         if (body == null) {
-            body = new LimitedBody(super.getInputStream(), bytesMax);
+            body = new LimitedBodyStream(super.getInputStream(), bytesMax);
         }
         return body;
     }

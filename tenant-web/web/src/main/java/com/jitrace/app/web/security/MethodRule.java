@@ -14,11 +14,12 @@ final class MethodRule implements Rule {
     private static final Set<String> PROGRAM = Set.of("GET", "HEAD", "OPTIONS", "POST", "PUT", "PATCH", "DELETE");
 
     @Override
-    public Optional<Refusal> refuse(RequestFacts asked) {
+    public Optional<HttpRefusal> refuse(RequestFacts asked) {
         Set<String> allowed = allowed(asked.path());
         return allowed.contains(asked.method())
                 ? Optional.empty()
-                : Optional.of(new Refusal(Problem.of(405), Map.of("Allow", String.join(", ", new TreeSet<>(allowed)))));
+                : Optional.of(
+                        new HttpRefusal(Problem.of(405), Map.of("Allow", String.join(", ", new TreeSet<>(allowed)))));
     }
 
     private static Set<String> allowed(String path) {

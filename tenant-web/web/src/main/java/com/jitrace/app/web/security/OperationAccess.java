@@ -39,7 +39,7 @@ public class OperationAccess implements ContainerRequestFilter {
         RestOperation operation = new RestOperation(chosen.getResourceMethod());
         if (request.getProperty(SecurityFilter.KEY_SCOPES) instanceof Set<?> scopes) {
             KeyScopes.refuseWithout(operation.scope(), scopes).ifPresent(refusal -> {
-                throw new WebApplicationException(RestProblems.response(refusal.problem()));
+                throw new WebApplicationException(RestExceptionMapper.response(refusal.problem()));
             });
         }
         List<Role> roles = operation.roles();

@@ -17,7 +17,7 @@ final class OriginRule implements Rule {
     }
 
     @Override
-    public Optional<Refusal> refuse(RequestFacts asked) {
+    public Optional<HttpRefusal> refuse(RequestFacts asked) {
         if (asked.reads() || asked.withApiKey()) {
             return Optional.empty();
         }
@@ -41,7 +41,7 @@ final class OriginRule implements Rule {
         return hosts.isOwnOrigin(origin) || (asked.path().startsWith("/h/") && origin.endsWith("://" + asked.host()));
     }
 
-    private static Optional<Refusal> refused(String detail) {
-        return Optional.of(Refusal.of(new Problem(403, "ORIGIN", "Foreign origin", detail)));
+    private static Optional<HttpRefusal> refused(String detail) {
+        return Optional.of(HttpRefusal.of(new Problem(403, "ORIGIN", "Foreign origin", detail)));
     }
 }

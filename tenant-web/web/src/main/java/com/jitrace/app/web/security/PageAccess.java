@@ -1,7 +1,7 @@
 package com.jitrace.app.web.security;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import java.util.Map;
 import java.util.Set;
 
@@ -159,7 +159,7 @@ public final class PageAccess {
 
     private PageAccess() {}
 
-    public static boolean allows(String path, SignedIn who) {
+    public static boolean allows(String path, SignedInUser who) {
         return PAGES.getOrDefault(path, Set.of()).stream().anyMatch(who::has);
     }
 }

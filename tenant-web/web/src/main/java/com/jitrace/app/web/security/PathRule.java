@@ -14,17 +14,17 @@ final class PathRule implements Rule {
             List.of("/01/", "/c/", "/report/", "/voucher/", "/passport/", "/api/v1/items/", "/api/v1/dpps", "/epcis/");
 
     @Override
-    public Optional<Refusal> refuse(RequestFacts asked) {
+    public Optional<HttpRefusal> refuse(RequestFacts asked) {
         String raw = asked.rawPath().toLowerCase(Locale.ROOT);
         if (AMBIGUOUS.stream().anyMatch(raw::contains) || (raw.contains(SLASH) && !mayHoldSlash(raw))) {
-            return Optional.of(Refusal.of(
+            return Optional.of(HttpRefusal.of(
                     new Problem(400, "PATH", "Ambiguous path", "The address holds a sign that is not allowed in it.")));
         }
         String path = asked.path().toLowerCase(Locale.ROOT);
         boolean facelet = path.contains(".xhtml") || path.contains(".jsf") || path.contains(".faces");
         boolean page = path.matches("/console/[a-z0-9-]+\\.xhtml") || path.startsWith("/jakarta.faces.resource/");
         boolean inner = path.startsWith("/web-inf") || path.startsWith("/meta-inf") || path.startsWith("/fragments");
-        return (facelet && !page) || inner ? Optional.of(Refusal.of(Problem.of(404))) : Optional.empty();
+        return (facelet && !page) || inner ? Optional.of(HttpRefusal.of(Problem.of(404))) : Optional.empty();
     }
 
     /** The container decodes the slash before it chooses a servlet, so dots beside one would lead to another address. */

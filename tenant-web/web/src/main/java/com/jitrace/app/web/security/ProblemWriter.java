@@ -15,7 +15,7 @@ import java.util.Optional;
 public final class ProblemWriter {
     private ProblemWriter() {}
 
-    public static void answer(HttpServletRequest request, HttpServletResponse response, Refusal refusal)
+    public static void answer(HttpServletRequest request, HttpServletResponse response, HttpRefusal refusal)
             throws IOException {
         if (response.isCommitted()) {
             return;
@@ -51,7 +51,7 @@ public final class ProblemWriter {
         return !RequestFacts.isForProgram(path) && accept.contains("text/html");
     }
 
-    static String page(HttpServletRequest request, Refusal refusal) {
+    static String page(HttpServletRequest request, HttpRefusal refusal) {
         Texts english = Texts.in(Language.ENGLISH);
         int status = refusal.problem().status();
         String known = english.has("error." + status + ".title") ? "error." + status : "error.other";

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.security;
 
-import com.jitrace.app.organisation.idempotency.StoredAnswer;
+import com.jitrace.app.organisation.idempotency.StoredIdempotentAnswer;
 import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.WriteListener;
 import jakarta.servlet.http.HttpServletResponse;
@@ -21,9 +21,9 @@ final class RememberedResponse extends HttpServletResponseWrapper {
         super(response);
     }
 
-    StoredAnswer answer() {
+    StoredIdempotentAnswer answer() {
         writer.flush();
-        return new StoredAnswer(
+        return new StoredIdempotentAnswer(
                 getStatus(),
                 Optional.ofNullable(getHeader("Location")),
                 Optional.ofNullable(getContentType()),

@@ -5,5 +5,5 @@ import java.util.Optional;
 /** A check that can refuse a request before any further work is done for it. */
 @FunctionalInterface
 interface Rule {
-    Optional<Refusal> refuse(RequestFacts asked);
+    Optional<HttpRefusal> refuse(RequestFacts asked);
 }

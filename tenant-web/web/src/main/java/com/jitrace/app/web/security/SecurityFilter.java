@@ -3,11 +3,11 @@ package com.jitrace.app.web.security;
 import com.jitrace.app.limit.WorkSlots;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.session.UserSessionStore;
 import com.jitrace.app.web.security.address.ClientAddress;
-import com.jitrace.app.web.security.address.RegionSources;
+import com.jitrace.app.web.security.address.GeolocationSources;
 import com.jitrace.app.web.security.address.TrustedProxies;
 import com.jitrace.app.web.security.address.UnlistedProxyWarning;
 import com.jitrace.app.web.security.operation.RestOperations;
@@ -49,7 +49,7 @@ public class SecurityFilter implements Filter {
     /** Request attribute: the exception with which the look-up of key or session failed. */
     public static final String CALLER_UNKNOWN = "jitrace.caller-unknown";
 
-    /** Request attribute: the {@link Refusal} of an earlier filter, which is answered here so that it gets the headers. */
+    /** Request attribute: the {@link HttpRefusal} of an earlier filter, which is answered here so that it gets the headers. */
     public static final String REFUSED = "jitrace.refused";
 
     /** Request attribute: the brand's own domain under which this request may be answered. */
@@ -67,7 +67,7 @@ public class SecurityFilter implements Filter {
             new LargeBodySlots(Runtime.getRuntime().maxMemory());
     private final SignInSlots signIns = new SignInSlots();
     private final TrustedProxies proxies;
-    private final RegionSources regions;
+    private final GeolocationSources regions;
     private final UnlistedProxyWarning unlistedProxy;
     private final HostRule hosts;
     private final List<Rule> rules;
@@ -137,13 +137,13 @@ public class SecurityFilter implements Filter {
         regions.attach(request, proxies);
         unlistedProxy.examine(request);
         RequestFacts asked = RequestFacts.from(request);
-        GuardedAnswer response = new GuardedAnswer(
+        HeaderGuardResponse response = new HeaderGuardResponse(
                 (HttpServletResponse) rawResponse, asked.path(), answerHeaders.forPath(asked.path(), nonce(request)));
         if (request.getDispatcherType() != DispatcherType.REQUEST) {
             chain.doFilter(request, response);
             return;
         }
-        Optional<Refusal> refusal = refusal(request, asked)
+        Optional<HttpRefusal> refusal = refusal(request, asked)
                 .or(() -> stranger(request, asked))
                 .or(() -> keyScopes.refuse(asked, request.getAttribute(KEY_SCOPES)));
         if (refusal.isPresent()) {
@@ -182,16 +182,16 @@ public class SecurityFilter implements Filter {
         return nonce;
     }
 
-    private Optional<Refusal> refusal(HttpServletRequest request, RequestFacts asked) {
+    private Optional<HttpRefusal> refusal(HttpServletRequest request, RequestFacts asked) {
         return hosts.refuse(asked)
                 .filter(foreign -> request.getAttribute(BRAND_DOMAIN) == null)
                 .or(() -> rules.stream()
                         .flatMap(rule -> rule.refuse(asked).stream())
                         .findFirst())
-                .or(() -> Optional.ofNullable((Refusal) request.getAttribute(REFUSED)));
+                .or(() -> Optional.ofNullable((HttpRefusal) request.getAttribute(REFUSED)));
     }
 
-    private static Optional<Refusal> stranger(HttpServletRequest request, RequestFacts asked) {
+    private static Optional<HttpRefusal> stranger(HttpServletRequest request, RequestFacts asked) {
         if (request.getAttribute(CALLER_UNKNOWN) instanceof RuntimeException failed) {
             return Optional.of(ExceptionResponses.explain(failed, false));
         }
@@ -199,7 +199,7 @@ public class SecurityFilter implements Filter {
         boolean refused =
                 request.getAttribute(KEY_REFUSED) != null && !asked.path().startsWith("/api/v1/hooks/");
         return asked.withApiKey() && asked.forProgram() && refused
-                ? Optional.of(new Refusal(
+                ? Optional.of(new HttpRefusal(
                         new Problem(
                                 401,
                                 "API_KEY",
@@ -218,7 +218,7 @@ public class SecurityFilter implements Filter {
             response.setStatus(HttpServletResponse.SC_SEE_OTHER);
             response.setHeader("Location", asked.rawPath());
         } else {
-            ProblemWriter.answer(request, response, Refusal.of(Problem.of(401)));
+            ProblemWriter.answer(request, response, HttpRefusal.of(Problem.of(401)));
         }
     }
 
@@ -228,7 +228,7 @@ public class SecurityFilter implements Filter {
 
     private boolean turnedAway(HttpServletRequest request, HttpServletResponse response, RequestFacts asked)
             throws IOException {
-        Optional<SignedIn> who = currentUser.who();
+        Optional<SignedInUser> who = currentUser.who();
         String moved = PageAccess.MOVED.get(asked.path());
         if (moved != null) {
             response.setStatus(HttpServletResponse.SC_MOVED_PERMANENTLY);

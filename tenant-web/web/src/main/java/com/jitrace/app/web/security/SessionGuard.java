@@ -1,7 +1,7 @@
 package com.jitrace.app.web.security;
 
-import com.jitrace.app.organisation.account.AccountState;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.AccountPermissions;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.session.UserSessionStore;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
@@ -35,7 +35,7 @@ public final class SessionGuard {
 
     /** The present permissions of an account; empty when it is disabled. */
     interface Standings {
-        Optional<AccountState> of(String accountId);
+        Optional<AccountPermissions> of(String accountId);
     }
 
     private final boolean tls;
@@ -78,10 +78,11 @@ public final class SessionGuard {
     }
 
     /** Signs in with a new session id and a new secret, so that values from before the sign-in are useless. */
-    public void begin(HttpServletRequest request, HttpServletResponse response, SignedIn who) {
+    public void begin(HttpServletRequest request, HttpServletResponse response, SignedInUser who) {
         HttpSession session = request.getSession(true);
         request.changeSessionId();
-        int version = standings.of(who.accountId()).map(AccountState::version).orElse(0);
+        int version =
+                standings.of(who.accountId()).map(AccountPermissions::version).orElse(0);
         UserSessionStore.Kept begun =
                 new UserSessionStore.Kept(who.accountId(), version, session.getLastAccessedTime());
         hold(session, who, begun);
@@ -89,7 +90,7 @@ public final class SessionGuard {
         named(session).ifPresent(hash -> kept.keep(hash, begun));
     }
 
-    private static void hold(HttpSession session, SignedIn who, UserSessionStore.Kept begun) {
+    private static void hold(HttpSession session, SignedInUser who, UserSessionStore.Kept begun) {
         session.setAttribute(SIGNED_IN, who);
         session.setAttribute(VERSION, begun.accountVersion());
         session.setAttribute(SIGNED_IN_AT, begun.signedInAt());
@@ -108,17 +109,17 @@ public final class SessionGuard {
                 : Optional.empty();
     }
 
-    public Optional<SignedIn> resume(HttpServletRequest request) {
+    public Optional<SignedInUser> resume(HttpServletRequest request) {
         HttpSession session = request.getSession(false);
         if (session == null) {
             return secrets(request).findFirst().flatMap(secret -> takeOver(request, secret));
         }
-        if (!(session.getAttribute(SIGNED_IN) instanceof SignedIn who)
+        if (!(session.getAttribute(SIGNED_IN) instanceof SignedInUser who)
                 || !(session.getAttribute(SIGNED_IN_AT) instanceof Long since)
                 || !isBound(request, session)) {
             return Optional.empty();
         }
-        Optional<AccountState> now = standings
+        Optional<AccountPermissions> now = standings
                 .of(who.accountId())
                 .filter(standing -> Integer.valueOf(standing.version()).equals(session.getAttribute(VERSION)));
         if (now.isEmpty()
@@ -128,7 +129,7 @@ public final class SessionGuard {
             session.invalidate();
             return Optional.empty();
         }
-        return now.map(AccountState::who);
+        return now.map(AccountPermissions::who);
     }
 
     /** Tells the database now and then that the session is used, and hears whether it was ended on another web node. */
@@ -142,13 +143,13 @@ public final class SessionGuard {
     }
 
     /** Goes on with a session of another web node, or of this one before its restart. */
-    private Optional<SignedIn> takeOver(HttpServletRequest request, String secret) {
+    private Optional<SignedInUser> takeOver(HttpServletRequest request, String secret) {
         byte[] hash = hash(secret);
         Optional<UserSessionStore.Kept> found = kept.find(HexFormat.of().formatHex(hash));
-        Optional<SignedIn> who = found.flatMap(begun -> standings
+        Optional<SignedInUser> who = found.flatMap(begun -> standings
                 .of(begun.accountId())
                 .filter(standing -> standing.version() == begun.accountVersion())
-                .map(AccountState::who));
+                .map(AccountPermissions::who));
         if (found.isEmpty() || who.isEmpty()) {
             return Optional.empty();
         }

@@ -29,12 +29,12 @@ public class SupportFilter implements Filter {
     public static final String GRANT = "jitrace.support-grant";
 
     private static final String EXIT = "/console/customers.xhtml";
-    private static final Refusal NOT_GRANTED = Refusal.of(new Problem(
+    private static final HttpRefusal NOT_GRANTED = HttpRefusal.of(new Problem(
             403,
             "NO_SUPPORT_ACCESS",
             "No support access",
             "This brand grants no support access at present. Ask one of its administrators."));
-    private static final Refusal READ_ONLY = Refusal.of(new Problem(
+    private static final HttpRefusal READ_ONLY = HttpRefusal.of(new Problem(
             403, "SUPPORT_READS_ONLY", "Support access is read only", "Nothing was changed. Ask the brand to do it."));
 
     private final CurrentUser user;
@@ -74,7 +74,7 @@ public class SupportFilter implements Filter {
                 : Optional.empty();
     }
 
-    private Optional<Refusal> enter(HttpServletRequest request, String brand) {
+    private Optional<HttpRefusal> enter(HttpServletRequest request, String brand) {
         RequestFacts asked = RequestFacts.from(request);
         if (!asked.reads()) {
             return Optional.of(READ_ONLY);

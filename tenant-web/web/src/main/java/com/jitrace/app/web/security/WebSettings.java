@@ -1,6 +1,6 @@
 package com.jitrace.app.web.security;
 
-import com.jitrace.app.web.security.address.RegionSources;
+import com.jitrace.app.web.security.address.GeolocationSources;
 import com.jitrace.app.web.security.address.TrustedProxies;
 import java.net.URI;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param proxies that may name the client of a request
  * @param regions for guessing where a consumer is
  */
-public record WebSettings(URI baseUrl, int port, TrustedProxies proxies, RegionSources regions) {
+public record WebSettings(URI baseUrl, int port, TrustedProxies proxies, GeolocationSources regions) {
     public WebSettings {
         if (baseUrl.getHost() == null || !("http".equals(baseUrl.getScheme()) || "https".equals(baseUrl.getScheme()))) {
             throw new IllegalArgumentException("JITRACE_BASE_URL must be like https://name, not '" + baseUrl + "'");
@@ -44,7 +44,7 @@ public record WebSettings(URI baseUrl, int port, TrustedProxies proxies, RegionS
                 read("JITRACE_PROXIES", property, environment)
                         .map(TrustedProxies::read)
                         .orElse(TrustedProxies.NONE),
-                RegionSources.read(
+                GeolocationSources.read(
                         read("JITRACE_REGION_HEADERS", property, environment),
                         read("JITRACE_ADDRESS_DATABASE", property, environment)));
     }

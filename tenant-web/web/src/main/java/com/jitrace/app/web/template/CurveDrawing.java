@@ -1,6 +1,6 @@
 package com.jitrace.app.web.template;
 
-import com.jitrace.app.extension.ShownSection;
+import com.jitrace.app.extension.PackPageSection;
 import com.jitrace.spi.Section;
 import java.math.BigDecimal;
 import java.time.ZoneOffset;
@@ -28,11 +28,11 @@ public final class CurveDrawing {
     /** A horizontal line at a limit, or at the highest or lowest value. */
     public record Level(long y, String value, boolean limit) {}
 
-    private final ShownSection.Curve curve;
+    private final PackPageSection.Curve curve;
     private final BigDecimal low;
     private final BigDecimal high;
 
-    public CurveDrawing(ShownSection.Curve curve) {
+    public CurveDrawing(PackPageSection.Curve curve) {
         this.curve = curve;
         List<BigDecimal> values = Stream.concat(
                         curve.points().stream().map(Section.Point::value), curve.limits().stream())

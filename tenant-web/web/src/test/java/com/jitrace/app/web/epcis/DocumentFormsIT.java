@@ -3,9 +3,9 @@ package com.jitrace.app.web.epcis;
 import static com.jitrace.app.web.epcis.TestEpcis.APPLICATION;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.exchange.epcis.format.DocumentLimits;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.exchange.epcis.format.EventHash;
+import com.jitrace.app.exchange.epcis.format.LimitedDocumentStream;
 import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -60,7 +60,7 @@ class DocumentFormsIT extends TabletTrade {
         BRAND.admin.stream(
                         "/epcis/capture",
                         "application/json",
-                        () -> new ByteArrayInputStream(new byte[DocumentLimits.DOCUMENT_BYTES_MAX + 100]))
+                        () -> new ByteArrayInputStream(new byte[LimitedDocumentStream.DOCUMENT_BYTES_MAX + 100]))
                 .expect(413);
     }
 }

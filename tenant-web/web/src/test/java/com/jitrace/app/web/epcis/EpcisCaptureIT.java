@@ -17,7 +17,7 @@ import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.exchange.epcis.format.EventHash;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.OutboxSender;
@@ -356,7 +356,7 @@ class EpcisCaptureIT {
 
     @Test
     void aCaptureMovesNothingOnceItsSenderIsDisabled() {
-        SignedIn person = BRAND.organisation.anotherPerson(Role.BRAND_USER);
+        SignedInUser person = BRAND.organisation.anotherPerson(Role.BRAND_USER);
         Reply accepted = new TestEpcis(ApiClient.of(person)).post(document(step("commissioning", first)));
         BRAND.admin.post("people/" + person.accountId() + "/disablings", Body.EMPTY);
         assertThat(faults(MAKER.ended(accepted), "errors")).containsExactly("1 epcis.not-allowed");

@@ -9,8 +9,8 @@ import static com.jitrace.app.web.epcis.TestEpcis.shipping;
 import static com.jitrace.app.web.epcis.TestEpcis.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.exchange.epcis.format.DocumentWriter;
 import com.jitrace.app.exchange.epcis.format.Epc;
+import com.jitrace.app.exchange.epcis.format.EpcisDocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisSyntax;
 import com.jitrace.app.exchange.epcis.query.NewEventFinder;
 import com.jitrace.app.json.JsonFactory;
@@ -164,7 +164,7 @@ class EpcisQueriesIT {
         List<JsonObject> all = MAKER.events("");
         BRAND.assertRebuildsTheSame();
         for (EpcisSyntax syntax : EpcisSyntax.values()) {
-            String export = new DocumentWriter(
+            String export = new EpcisDocumentWriter(
                             syntax, false, APPLICATION.clock().millis())
                     .document(APPLICATION
                             .the(NewEventFinder.class)

@@ -13,8 +13,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.exchange.epcis.format.EventHash;
-import com.jitrace.app.goods.outcome.BlockReason;
-import com.jitrace.app.insight.numbers.ChangeMarkQueries;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.insight.numbers.PageRefreshQueries;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -98,7 +98,7 @@ class PackersFilesIT extends TabletTrade {
         assertThat(DEALER.distributor
                         .post("sales", Body.codes(items[1]).in("DE-HH"))
                         .faults())
-                .containsExactly(BlockReason.RECALLED.code());
+                .containsExactly(MovementBlockReason.RECALLED.code());
     }
 
     /** Four bundles of two in two cases on one pallet. */
@@ -128,7 +128,7 @@ class PackersFilesIT extends TabletTrade {
                 .post("adoptions/permits", Body.of("gtin", gtin).and("partnerSerials", 1))
                 .expect(200);
         Supplier<String> stamp =
-                () -> WORKS.organisation.as(Role.SUPPLIER, APPLICATION.the(ChangeMarkQueries.class)::stamp);
+                () -> WORKS.organisation.as(Role.SUPPLIER, APPLICATION.the(PageRefreshQueries.class)::stamp);
         String shown = stamp.get();
         APPLICATION.clock().move(Duration.ofSeconds(1));
         assertThat(faults(handle(PACKER, job, "runs"), "errors")).containsExactly("1 serials.partner-limit");

@@ -2,7 +2,7 @@ package com.jitrace.app.web.epcis;
 
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.InvitationService;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -21,7 +21,7 @@ final class Rivals {
     private static final AtomicInteger NUMBERS = new AtomicInteger();
 
     /** @param party for the brand that has admitted it */
-    record Company(String name, SignedIn person, String party, ApiClient client) {
+    record Company(String name, SignedInUser person, String party, ApiClient client) {
         List<String> notifications() {
             return client.list("notices").stream()
                     .map(one -> one.getString("kind"))
@@ -69,12 +69,13 @@ final class Rivals {
         JsonObject admitted = patron.record("tiers", form.and("name", name).and("login", login));
         TestApplication application = TestApplication.running();
         application.the(InvitationService.class).accept(admitted.getString("token"), "tea from the seventh hill");
-        SignedIn person = application.the(AccountService.class).byLogin(login).orElseThrow();
+        SignedInUser person =
+                application.the(AccountService.class).byLogin(login).orElseThrow();
         return new Company(name, person, admitted.getString("party"), ApiClient.of(person));
     }
 
     /** Returns the party that this person's organisation gets for the brand. */
-    static String offer(TestBrand brand, SignedIn person, String preset) {
+    static String offer(TestBrand brand, SignedInUser person, String preset) {
         return brand.admin
                 .record("tiers", form(preset).and("organisation", person.organisationId()))
                 .getString("party");

@@ -2,7 +2,7 @@ package com.jitrace.app.web.publicpage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.catalogue.BrandLook;
+import com.jitrace.app.goods.catalogue.BrandAppearance;
 import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import com.jitrace.app.goods.catalogue.BrandText;
 import com.jitrace.app.organisation.account.Role;
@@ -48,7 +48,7 @@ class BrandTextsIT {
             request.signIn(BRAND.organisation.person(Role.BRAND_ADMIN));
             BrandPresentationService brandPresentationService =
                     TestApplication.running().the(BrandPresentationService.class);
-            brandPresentationService.keep(BrandLook.PLAIN.with("#00aa00", "#00bb00", "LINKS,SHOPS"));
+            brandPresentationService.keep(BrandAppearance.PLAIN.with("#00aa00", "#00bb00", "LINKS,SHOPS"));
             brandPresentationService.keep(Map.of("en", new BrandText("hello" + MARKUP, "care" + MARKUP, "")));
         }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.governance.filing.DomainFiling;
+import com.jitrace.app.governance.filing.DomainVerificationFile;
 import com.jitrace.app.governance.filing.FilingService;
-import com.jitrace.app.governance.filing.VerificationFile;
 import com.jitrace.app.governance.legal.MapSettingService;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Role;
@@ -33,7 +33,8 @@ class FilingsIT {
             "/c/" + BRAND.released(BRAND.product("Filed bottle"), 1).code(0);
     private static final String DOMAIN = "check.filed.example";
     private static final String PLATFORM_HOST = "id.test.example";
-    private static final VerificationFile WECHAT = new VerificationFile("MP_verify_Ab12Cd34.txt", "Ab12Cd34\r\n");
+    private static final DomainVerificationFile WECHAT =
+            new DomainVerificationFile("MP_verify_Ab12Cd34.txt", "Ab12Cd34\r\n");
     private static final DomainFiling OF_BRAND = new DomainFiling("<b>酒厂</b>", "", "川ICP备22222222号", "", "");
 
     private final FilingService filings = APPLICATION.the(FilingService.class);
@@ -111,11 +112,11 @@ class FilingsIT {
                 .endsWith("\r\n\r\nAb12Cd34");
         assertThat(HostReply.get(PLATFORM_HOST, path).status()).isNotEqualTo(200);
 
-        asOperator(() -> filings.addFile(PLATFORM, new VerificationFile(WECHAT.name(), "other")));
+        asOperator(() -> filings.addFile(PLATFORM, new DomainVerificationFile(WECHAT.name(), "other")));
         assertThat(HostReply.get(PLATFORM_HOST, path).text()).endsWith("other");
         assertThat(HostReply.get("stranger.example", path).status()).isEqualTo(421);
 
-        asBrand(() -> filings.addFile(DOMAIN, new VerificationFile("baidu_verify_code-1.html", "1a2b")));
+        asBrand(() -> filings.addFile(DOMAIN, new DomainVerificationFile("baidu_verify_code-1.html", "1a2b")));
         assertThat(HostReply.get(DOMAIN, "/baidu_verify_code-1.html").text()).contains("text/plain");
 
         assertThat(asBrand(() -> filings.removeFile(DOMAIN, WECHAT.name()))).isEmpty();
@@ -131,11 +132,12 @@ class FilingsIT {
                         "verify",
                         "static/region-cells.txt",
                         "long-enough.js"))
-                .allSatisfy(name -> assertThat(asBrand(() -> filings.addFile(DOMAIN, new VerificationFile(name, "a"))))
+                .allSatisfy(name -> assertThat(
+                                asBrand(() -> filings.addFile(DOMAIN, new DomainVerificationFile(name, "a"))))
                         .containsExactly("filing.file-name-bad"));
         assertThat(List.of("<script>", "alert(1)", "", "a".repeat(501)))
                 .allSatisfy(text -> assertThat(
-                                asBrand(() -> filings.addFile(DOMAIN, new VerificationFile(WECHAT.name(), text))))
+                                asBrand(() -> filings.addFile(DOMAIN, new DomainVerificationFile(WECHAT.name(), text))))
                         .containsExactly("filing.file-content-bad"));
     }
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.jitrace.app.consumer.page.BrandContent;
-import com.jitrace.app.consumer.verification.ItemLabel;
-import com.jitrace.app.consumer.verification.PackContent;
-import com.jitrace.app.consumer.verification.PackReasons;
+import com.jitrace.app.consumer.verification.ExpectedLabelContent;
+import com.jitrace.app.consumer.verification.PackPageContent;
+import com.jitrace.app.consumer.verification.PackVerdictReasons;
 import com.jitrace.app.consumer.verification.PlaceComparison;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Verdict.Answer;
@@ -16,7 +16,7 @@ import com.jitrace.app.consumer.verification.VerdictJson;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductMediaLink;
-import com.jitrace.app.supply.assembly.ShownPart;
+import com.jitrace.app.supply.assembly.PublicPartView;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import java.util.List;
@@ -269,7 +269,10 @@ class ItemPageTest {
 
     private static ComparisonGuide comparing(Verdict verdict, String step) {
         return new ItemPage(
-                        verdict, asked(Language.ENGLISH, Map.of("compare", step)), PackContent.NONE, BrandContent.NONE)
+                        verdict,
+                        asked(Language.ENGLISH, Map.of("compare", step)),
+                        PackPageContent.NONE,
+                        BrandContent.NONE)
                 .comparing();
     }
 
@@ -316,11 +319,11 @@ class ItemPageTest {
     @Test
     void partsInsideAreToldByNamePiecesDayAndAPublicMaker() {
         long later = TIME + 40L * 86_400_000;
-        List<ShownPart> inside = List.of(
-                part("Battery", 1, TIME, ShownPart.Maker.BRAND, ShownPart.Condition.IN_ORDER),
-                part("Cell", 96, later, ShownPart.Maker.SUPPLIER, ShownPart.Condition.HELD),
-                part("Fan", 2, TIME, ShownPart.Maker.BOTH, ShownPart.Condition.RECALLED),
-                part("Screw", 8, TIME, ShownPart.Maker.UNTOLD, ShownPart.Condition.IN_ORDER));
+        List<PublicPartView> inside = List.of(
+                part("Battery", 1, TIME, PublicPartView.Maker.BRAND, PublicPartView.Condition.IN_ORDER),
+                part("Cell", 96, later, PublicPartView.Maker.SUPPLIER, PublicPartView.Condition.HELD),
+                part("Fan", 2, TIME, PublicPartView.Maker.BOTH, PublicPartView.Condition.RECALLED),
+                part("Screw", 8, TIME, PublicPartView.Maker.UNTOLD, PublicPartView.Condition.IN_ORDER));
         assertThat(page(withInside(inside), Language.ENGLISH).detailsSection().inside())
                 .extracting(DetailsSection.Part::name, DetailsSection.Part::words, DetailsSection.Part::warning)
                 .containsExactly(
@@ -351,7 +354,7 @@ class ItemPageTest {
 
     @Test
     void theJsonSaysTheSameOfThePartsInsideAndNothingWhereNoneIsShown() {
-        ShownPart cells = part("Cell", 96, TIME, ShownPart.Maker.SUPPLIER, ShownPart.Condition.HELD);
+        PublicPartView cells = part("Cell", 96, TIME, PublicPartView.Maker.SUPPLIER, PublicPartView.Condition.HELD);
         assertThat(VerdictJson.of(withInside(List.of(cells)), Optional.empty(), Language.ENGLISH)
                         .getJsonArray("inside"))
                 .hasToString("[{\"name\":\"Cell\",\"pieces\":96,\"firstBuiltIn\":" + TIME + ",\"lastBuiltIn\":" + TIME
@@ -392,9 +395,9 @@ class ItemPageTest {
                 .startsWith("The item was released; the brand ");
     }
 
-    private static ShownPart part(
-            String name, long pieces, long last, ShownPart.Maker maker, ShownPart.Condition condition) {
-        return new ShownPart(name, pieces, new ShownPart.BuiltIn(TIME, last), maker, condition);
+    private static PublicPartView part(
+            String name, long pieces, long last, PublicPartView.Maker maker, PublicPartView.Condition condition) {
+        return new PublicPartView(name, pieces, new PublicPartView.BuiltIn(TIME, last), maker, condition);
     }
 
     private static final List<Reason> FITTING = List.of(
@@ -426,8 +429,8 @@ class ItemPageTest {
                 PlaceComparison.NONE,
                 new Verdict.Standing("released", "L-19", 7, 3, "2026-10", 2),
                 new Verdict.Record(5, TIME, TIME + 1_000, List.of()),
-                ItemLabel.NONE,
-                PackReasons.NONE);
+                ExpectedLabelContent.NONE,
+                PackVerdictReasons.NONE);
     }
 
     private static Verdict with(Optional<Verdict.Recall> recall, Verdict.Record record, VerdictState state) {
@@ -447,11 +450,11 @@ class ItemPageTest {
                 PlaceComparison.NONE,
                 verdict.standing(),
                 record,
-                ItemLabel.NONE,
-                PackReasons.NONE);
+                ExpectedLabelContent.NONE,
+                PackVerdictReasons.NONE);
     }
 
-    private static Verdict withInside(List<ShownPart> inside) {
+    private static Verdict withInside(List<PublicPartView> inside) {
         Verdict verdict = verdict(VerdictState.OPEN, "Helan Estate", IN_PARIS, FITTING);
         return new Verdict(
                 verdict.state(),
@@ -468,12 +471,12 @@ class ItemPageTest {
                 PlaceComparison.NONE,
                 verdict.standing(),
                 verdict.record(),
-                ItemLabel.NONE,
-                PackReasons.NONE);
+                ExpectedLabelContent.NONE,
+                PackVerdictReasons.NONE);
     }
 
     private static ItemPage page(Verdict verdict, Language language) {
-        return new ItemPage(verdict, asked(language, Map.of()), PackContent.NONE, BrandContent.NONE);
+        return new ItemPage(verdict, asked(language, Map.of()), PackPageContent.NONE, BrandContent.NONE);
     }
 
     private static PageRequest asked(Language language, Map<String, String> parameters) {

@@ -2,8 +2,8 @@ package com.jitrace.app.web.publicpage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.verification.ItemLabel;
-import com.jitrace.app.consumer.verification.PackReasons;
+import com.jitrace.app.consumer.verification.ExpectedLabelContent;
+import com.jitrace.app.consumer.verification.PackVerdictReasons;
 import com.jitrace.app.consumer.verification.SampleVerdicts;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictState;
@@ -82,7 +82,7 @@ class VerdictCardTest {
                 sample.comparison(),
                 sample.standing(),
                 sample.record(),
-                ItemLabel.NONE,
-                PackReasons.NONE);
+                ExpectedLabelContent.NONE,
+                PackVerdictReasons.NONE);
     }
 }

@@ -8,8 +8,8 @@ import com.jitrace.app.consumer.availability.ScanVerdictService;
 import com.jitrace.app.consumer.hiddencode.SealService;
 import com.jitrace.app.consumer.ownership.OwnerScenes;
 import com.jitrace.app.consumer.ownership.TestOwner;
-import com.jitrace.app.consumer.scananalysis.CodeMark;
-import com.jitrace.app.goods.mark.GoodsMark;
+import com.jitrace.app.consumer.scananalysis.CodeCopyMark;
+import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.leaving.DataExportService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -92,8 +92,8 @@ class WarningsEverywhereIT {
     void aBrandWhoseLicenceHasEndedKeepsItsWarningsOnItsSite() throws Exception {
         TestBrand brand = TestBrand.licensed("Leaver", 100, Duration.ofHours(1));
         Batch wine = brand.released(brand.product("Last"), 3);
-        markCode(brand, wine.code(1), CodeMark.COPIED);
-        markGoods(brand, wine.code(2), GoodsMark.STOLEN);
+        markCode(brand, wine.code(1), CodeCopyMark.COPIED);
+        markGoods(brand, wine.code(2), GoodsMarkKind.STOLEN);
         APPLICATION.clock().move(Duration.ofHours(2));
         APPLICATION.settleAndPublish();
 
@@ -187,15 +187,15 @@ class WarningsEverywhereIT {
         scene("owned", wine.code(1), "SOLD amber");
         TestOwner.done(OwnerScenes.registers(wine.code(2)).say(OwnersWord.Kind.STOLEN));
         scene("stolen from its owner", wine.code(2), "STOLEN red");
-        markCode(brand, wine.code(3), CodeMark.COPIED);
+        markCode(brand, wine.code(3), CodeCopyMark.COPIED);
         scene("sold, code COPIED", wine.code(3), "SOLD red");
     }
 
     /** The switches make a new mark fail to compile until it has its scene. */
     private void marks(TestBrand brand, String product) {
-        Batch goods = brand.released(product, GoodsMark.values().length);
+        Batch goods = brand.released(product, GoodsMarkKind.values().length);
         int index = 0;
-        for (GoodsMark mark : EnumSet.complementOf(EnumSet.of(GoodsMark.NONE))) {
+        for (GoodsMarkKind mark : EnumSet.complementOf(EnumSet.of(GoodsMarkKind.NONE))) {
             markGoods(brand, goods.code(index), mark);
             scene(
                     "goods " + mark,
@@ -205,9 +205,9 @@ class WarningsEverywhereIT {
                         case TESTER, NONE -> "OPEN blue";
                     });
         }
-        Batch codes = brand.released(product, CodeMark.values().length);
+        Batch codes = brand.released(product, CodeCopyMark.values().length);
         index = 0;
-        for (CodeMark mark : EnumSet.complementOf(EnumSet.of(CodeMark.NONE))) {
+        for (CodeCopyMark mark : EnumSet.complementOf(EnumSet.of(CodeCopyMark.NONE))) {
             markCode(brand, codes.code(index), mark);
             scene(
                     "code " + mark,
@@ -250,7 +250,7 @@ class WarningsEverywhereIT {
         scene("checked by many", wine.code(1), "REPEATED amber");
     }
 
-    private static void markGoods(TestBrand brand, String code, GoodsMark mark) {
+    private static void markGoods(TestBrand brand, String code, GoodsMarkKind mark) {
         brand.admin
                 .post(
                         "goods-marks",
@@ -258,7 +258,7 @@ class WarningsEverywhereIT {
                 .expect(200);
     }
 
-    private static void markCode(TestBrand brand, String code, CodeMark mark) {
+    private static void markCode(TestBrand brand, String code, CodeCopyMark mark) {
         brand.admin
                 .post("marks", Body.of("item", code).and("mark", mark.name()).and("words", "Seen"))
                 .expect(204);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.consumer.verification.VerdictProofBuilder;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.code.CodeOrderService;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -314,7 +314,7 @@ class AdoptedSerialsIT {
         assertThat(BRAND.admin
                         .record(
                                 "releases",
-                                Body.of("codes", Selection.Codes.of(typed).typed()))
+                                Body.of("codes", GoodsSelection.Codes.of(typed).typed()))
                         .getInt("items"))
                 .isEqualTo(3);
     }

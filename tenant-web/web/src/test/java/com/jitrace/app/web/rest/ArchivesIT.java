@@ -2,9 +2,9 @@ package com.jitrace.app.web.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.media.ArchiveRepository;
-import com.jitrace.app.goods.media.ArchiveService;
-import com.jitrace.app.goods.media.FileArchive;
+import com.jitrace.app.goods.media.UploadedZip;
+import com.jitrace.app.goods.media.UploadedZipRepository;
+import com.jitrace.app.goods.media.UploadedZipService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.testing.TestApplication;
@@ -50,17 +50,17 @@ class ArchivesIT {
                 Charset.forName(encoding), Map.of(name, PDF, "other.pdf", SampleFiles.document("other")));
         String id = upload(zip).expect(201).object().getString("id");
 
-        FileArchive.Lookup found = BRAND.organisation.as(
+        UploadedZip.Lookup found = BRAND.organisation.as(
                 Role.BRAND_USER,
-                () -> FileArchive.of(
-                                TestApplication.running().the(ArchiveRepository.class),
+                () -> UploadedZip.of(
+                                TestApplication.running().the(UploadedZipRepository.class),
                                 TestApplication.running().the(UnitOfWork.class),
                                 id)
                         .find(cell));
 
         assertThat(found)
                 .isInstanceOfSatisfying(
-                        FileArchive.Found.class,
+                        UploadedZip.Found.class,
                         file -> assertThat(file.hash()).isEqualTo(Hash.over(PDF).hex()));
     }
 
@@ -76,15 +76,15 @@ class ArchivesIT {
     void aCellDoesNotGetTheFileOfAnotherFolder(String cell, boolean isFound) {
         String id = SampleFiles.archive(BRAND.user, Map.of("H1/cert.pdf", PDF));
 
-        FileArchive.Lookup found = BRAND.organisation.as(
+        UploadedZip.Lookup found = BRAND.organisation.as(
                 Role.BRAND_USER,
-                () -> FileArchive.of(
-                                TestApplication.running().the(ArchiveRepository.class),
+                () -> UploadedZip.of(
+                                TestApplication.running().the(UploadedZipRepository.class),
                                 TestApplication.running().the(UnitOfWork.class),
                                 id)
                         .find(cell));
 
-        assertThat(found instanceof FileArchive.Missing missing ? missing.code() : "found")
+        assertThat(found instanceof UploadedZip.Missing missing ? missing.code() : "found")
                 .isEqualTo(isFound ? "found" : "archive.no-such-file");
     }
 
@@ -110,13 +110,13 @@ class ArchivesIT {
             }
         };
 
-        ArchiveService.Outcome first = BRAND.organisation.as(
+        UploadedZipService.Outcome first = BRAND.organisation.as(
                 Role.BRAND_USER,
                 () -> TestApplication.running()
-                        .the(ArchiveService.class)
+                        .the(UploadedZipService.class)
                         .upload(new SequenceInputStream(slow, new ByteArrayInputStream(zip))));
 
-        assertThat(first).isInstanceOf(ArchiveService.Stored.class);
+        assertThat(first).isInstanceOf(UploadedZipService.Stored.class);
         upload(zip).expect(201);
     }
 

@@ -114,6 +114,7 @@ class AttachmentsIT {
         JsonObject listed = BRAND.admin.list("attachments").getFirst();
         assertThat(listed.getString("authorName")).isEqualTo(FOUNDRY.organisation.name());
         assertThat(listed.getString("name")).isEqualTo("cert.pdf");
+        assertThat(BRAND.admin.list("attachments?offset=1")).doesNotContain(listed);
         assertThat(Dossiers.checked(BRAND.admin, castings.code(1)))
                 .containsKey(listed.getString("id"))
                 .containsEntry(hash, pdf);

@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -71,7 +71,7 @@ class CodeExportsIT {
 
     @Test
     void aLinkEndsWhenItsAccountIsDisabled() {
-        SignedIn leaver = BRAND.organisation.anotherPerson(Role.BRAND_USER);
+        SignedInUser leaver = BRAND.organisation.anotherPerson(Role.BRAND_USER);
         String job = BRAND.approve(ask(BRAND.admin, WINE.items(20, 21).and("format", "csv")));
         String link = ApiClient.of(leaver)
                 .post("exports/" + job + "/links", Body.EMPTY)

@@ -6,8 +6,8 @@ import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.FileImportService;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestCodes;
@@ -67,7 +67,7 @@ class GuessableSerialsIT {
                 .getString("id");
         ImportResult preview = DEALER.organisation.as(
                 Role.DISTRIBUTOR,
-                () -> APPLICATION.the(FileImportService.class).look(sale, new FileCheck.Window(0, 1)));
+                () -> APPLICATION.the(FileImportService.class).look(sale, new ImportFileCheck.Window(0, 1)));
 
         assertThat(((ImportResult.Preview) preview).check().shown())
                 .extracting(row -> row.change().subject().english())

@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Body;
@@ -67,7 +67,7 @@ class OrderLinksIT {
     @Test
     void aLinkEndsWithANewOneWithItsMakerAndWithTheAuthorisation() {
         String replaced = link(BRAND.user);
-        SignedIn buyer = BRAND.organisation.anotherPerson(Role.BRAND_USER);
+        SignedInUser buyer = BRAND.organisation.anotherPerson(Role.BRAND_USER);
         String ofBuyer = link(ApiClient.of(buyer));
         ApiClient.VISITOR.get(replaced).expect(404);
         ApiClient.VISITOR.get(ofBuyer).expect(200);

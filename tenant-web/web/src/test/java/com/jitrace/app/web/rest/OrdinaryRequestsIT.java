@@ -34,7 +34,7 @@ class OrdinaryRequestsIT {
     private static final ApiClient CLIENT = BRAND.admin;
     private static final Batch WINE = BRAND.released(BRAND.product("Silvaner"), 6);
 
-    /** The resources share one reader, which gets all forms in LabelTextTest. */
+    /** The resources share one reader, which gets all forms in ScannedLabelTextTest. */
     @Test
     void eachFormNamesTheSameItemAtEachResource() throws IOException {
         TestGate gate = TestGate.open(BRAND, WINE.product());

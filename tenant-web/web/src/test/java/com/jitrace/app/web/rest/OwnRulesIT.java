@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.insight.industry.StepReviewTask;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
@@ -370,10 +370,10 @@ class OwnRulesIT {
 
     /** The first ones fill caches. */
     private static long fewestStatements(TestBrand brand, Batch goods, int first) {
-        SignedIn seller = brand.organisation.person(Role.BRAND_ADMIN);
+        SignedInUser seller = brand.organisation.person(Role.BRAND_ADMIN);
         return IntStream.range(first, first + 4)
                 .mapToObj(index -> new SellGoods(
-                        Selection.Codes.of(goods.code(index)),
+                        GoodsSelection.Codes.of(goods.code(index)),
                         new PlaceInput(TestPartner.REGION, ""),
                         Optional.empty()))
                 .mapToLong(sale -> APPLICATION

@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.organisation.idempotency.KeyedAttempt;
+import com.jitrace.app.organisation.idempotency.IdempotentAttempt;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -27,7 +27,7 @@ class RepeatedRequestsIT {
     private static final TestPartner SHOP = BRAND.partner();
     private static final String WINE = BRAND.product("Repeated wine");
 
-    private final Logger attempts = Logger.getLogger(KeyedAttempt.class.getName());
+    private final Logger attempts = Logger.getLogger(IdempotentAttempt.class.getName());
     private final List<LogRecord> inSeveralTransactions = new CopyOnWriteArrayList<>();
 
     @BeforeEach

@@ -8,7 +8,7 @@ import com.jitrace.app.extension.editing.RuleSetDraftService;
 import com.jitrace.app.extension.editing.RuleSetService;
 import com.jitrace.app.extension.editing.RuleWording;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestRules;
@@ -33,7 +33,7 @@ class RuleTemplatesIT {
     @Test
     void allSixFitBesideOwnFieldsAndJudgeOnlyTheirOwnProducts() {
         TestBrand brand = TestBrand.fresh("Templates");
-        SignedIn admin = brand.organisation.person(Role.BRAND_ADMIN);
+        SignedInUser admin = brand.organisation.person(Role.BRAND_ADMIN);
         TestRules.publish(admin, """
                 {"format":1,"fields":[{"id":"category","of":"product","type":"number","label":"Category"}],
                 "steps":[{"id":"test","label":"Test"},{"id":"ship","fields":[{"id":"order","type":"text","label":"Order"}]}]}""");

@@ -17,7 +17,7 @@ class ExceptionResponsesTest {
     @Test
     void aStandstillIs503WithItsReasonAndWhenToTryAgainHoweverDeepItLies() {
         ChainUnavailableException still = new ChainUnavailableException(new Standstill.TooFewHeard(2, 4, 3));
-        Refusal refusal = ExceptionResponses.explain(new ServletException(new IllegalStateException(still)), true);
+        HttpRefusal refusal = ExceptionResponses.explain(new ServletException(new IllegalStateException(still)), true);
         assertThat(refusal.problem().status()).isEqualTo(503);
         assertThat(refusal.problem().code()).isEqualTo("STANDSTILL");
         assertThat(refusal.problem().detail())
@@ -32,7 +32,7 @@ class ExceptionResponsesTest {
         WorkSlots slots = new WorkSlots("tests", 1, 0);
         NoFreeSlotException busy =
                 slots.work(() -> catchThrowableOfType(NoFreeSlotException.class, () -> slots.work(() -> "never")));
-        Refusal refusal = ExceptionResponses.explain(new ServletException(busy), false);
+        HttpRefusal refusal = ExceptionResponses.explain(new ServletException(busy), false);
         assertThat(refusal.problem().status()).isEqualTo(503);
         assertThat(refusal.problem().code()).isEqualTo("BUSY");
         assertThat(refusal.problem().detail()).endsWith("Try again in 5 seconds.");
@@ -41,14 +41,14 @@ class ExceptionResponsesTest {
 
     @Test
     void whoSavesTheSameThingSecondReadsThatSomebodyWasFaster() {
-        Refusal refusal = ExceptionResponses.explain(new ServletException(violation(1062, "23000")), true);
+        HttpRefusal refusal = ExceptionResponses.explain(new ServletException(violation(1062, "23000")), true);
         assertThat(refusal.problem().status()).isEqualTo(409);
         assertThat(refusal.problem().code()).isEqualTo("SAVED_MEANWHILE");
     }
 
     @Test
     void anyOtherBrokenConstraintOfTheDatabaseIsOurFault() {
-        Refusal refusal = ExceptionResponses.explain(violation(1452, "23000"), true);
+        HttpRefusal refusal = ExceptionResponses.explain(violation(1452, "23000"), true);
         assertThat(refusal.problem().status()).isEqualTo(500);
         assertThat(refusal.problem().code()).isEqualTo("BROKEN");
     }
@@ -69,7 +69,7 @@ class ExceptionResponsesTest {
 
     @Test
     void aDatabaseThatIsAwayIs503() {
-        Refusal refusal =
+        HttpRefusal refusal =
                 ExceptionResponses.explain(new IllegalStateException(new SQLException("link failure", "08S01")), true);
         assertThat(refusal.problem().status()).isEqualTo(503);
         assertThat(refusal.problem().code()).isEqualTo("DATABASE");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.WorkOrigin;
 import com.jitrace.app.organisation.idempotency.IdempotencyKeyService;
 import com.jitrace.app.testing.TestApplication;
@@ -41,7 +41,7 @@ class IdempotencyFilterIT {
 
     IdempotencyFilterIT() {
         anne.actAs(
-                new SignedIn(
+                new SignedInUser(
                         UUID.randomUUID().toString().replace("-", ""),
                         TestBrand.shared().organisation.id().value(),
                         "Anne",

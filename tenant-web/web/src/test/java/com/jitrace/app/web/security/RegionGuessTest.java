@@ -3,7 +3,7 @@ package com.jitrace.app.web.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.app.web.security.address.RegionSources;
+import com.jitrace.app.web.security.address.GeolocationSources;
 import com.jitrace.app.web.security.address.UnlistedProxyWarning;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
@@ -161,6 +161,6 @@ class RegionGuessTest {
     }
 
     private String guess(String peer, Map<String, String> headers) throws IOException, ServletException {
-        return FakeWeb.behindTheFilter(read(), FakeWeb.from(peer, headers), RegionSources::guess);
+        return FakeWeb.behindTheFilter(read(), FakeWeb.from(peer, headers), GeolocationSources::guess);
     }
 }

@@ -78,7 +78,7 @@ class RulesTest {
         "POST,/static/public.css,405",
     })
     void aMethodOutsideTheListIs405(String method, String path, Integer status) {
-        Optional<Refusal> refusal = new MethodRule().refuse(new Facts(method, path).asked());
+        Optional<HttpRefusal> refusal = new MethodRule().refuse(new Facts(method, path).asked());
         assertThat(refusal.map(r -> r.problem().status())).isEqualTo(Optional.ofNullable(status));
         refusal.ifPresent(r -> assertThat(r.headers()).containsKey("Allow"));
     }

@@ -2,9 +2,9 @@ package com.jitrace.app.web.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.organisation.account.AccountState;
+import com.jitrace.app.organisation.account.AccountPermissions;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.session.UserSessionStore;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 
 class SessionGuardTest {
     private static final long MINUTE_MILLIS = 60_000;
-    private static final SignedIn WHO =
-            new SignedIn("a".repeat(32), "Ann", "b".repeat(32), "Brand", Set.of(Role.BRAND_USER));
+    private static final SignedInUser WHO =
+            new SignedInUser("a".repeat(32), "Ann", "b".repeat(32), "Brand", Set.of(Role.BRAND_USER));
 
     private final Map<String, UserSessionStore.Kept> stored = new HashMap<>();
     private final List<Cookie> cookies = new ArrayList<>();
@@ -60,11 +60,11 @@ class SessionGuardTest {
     /** A web node with at most one session; all share the browser's cookies and the stored sessions. */
     private final class Node {
         private final SessionGuard sessions = new SessionGuard(
-                false, new Random(now), account -> Optional.of(new AccountState(WHO, version)), new Memory());
+                false, new Random(now), account -> Optional.of(new AccountPermissions(WHO, version)), new Memory());
         private final Map<String, Object> attributes = new HashMap<>();
         private boolean open;
 
-        Optional<SignedIn> resumed() {
+        Optional<SignedInUser> resumed() {
             return sessions.resume(request());
         }
 

@@ -2,19 +2,19 @@ package com.jitrace.app.web.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.exchange.webhook.NewMessage;
+import com.jitrace.app.exchange.webhook.NewWebhookMessage;
 import com.jitrace.app.exchange.webhook.WebhookMessageQueue;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.organisation.account.PasswordLinkService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.session.UserSessionStore;
 import com.jitrace.app.organisation.signon.FakeProvider;
 import com.jitrace.app.organisation.signon.IdentityProvider;
 import com.jitrace.app.organisation.signon.IdentityProviderException;
-import com.jitrace.app.organisation.signon.ProviderKind;
+import com.jitrace.app.organisation.signon.IdentityProviderKind;
 import com.jitrace.app.organisation.signon.SignOnService;
 import com.jitrace.app.organisation.signon.SignOnSettingsService;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -45,7 +45,7 @@ final class WaysToAct implements AutoCloseable {
     record Way(String name, BooleanSupplier works, Runnable withdraw) {}
 
     final TestBrand brand;
-    final SignedIn person;
+    final SignedInUser person;
     final String keyId;
     final List<Way> all;
     private final ApiClient key;
@@ -171,9 +171,9 @@ final class WaysToAct implements AutoCloseable {
                 }));
     }
 
-    static void saveProvider(SignedIn admin) {
+    static void saveProvider(SignedInUser admin) {
         IdentityProvider provider = new IdentityProvider(
-                ProviderKind.OTHER,
+                IdentityProviderKind.OTHER,
                 APPLICATION.the(FakeProvider.class).issuer(),
                 "jitrace",
                 "secret",
@@ -228,7 +228,7 @@ final class WaysToAct implements AutoCloseable {
                                     person.organisation(),
                                     () -> APPLICATION
                                             .the(WebhookMessageQueue.class)
-                                            .add(id, new NewMessage("probe", body, body, Map.of())));
+                                            .add(id, new NewWebhookMessage("probe", body, body, Map.of())));
                     APPLICATION.sendWebhooks();
                     return receiver.take().stream().anyMatch(call -> call.body().equals(body));
                 },

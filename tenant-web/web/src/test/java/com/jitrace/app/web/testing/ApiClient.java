@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.ApiKeyIssuer;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.testing.TestApplication;
 import jakarta.json.JsonObject;
 import java.io.IOException;
@@ -36,7 +36,7 @@ public final class ApiClient {
     }
 
     /** Has a new API key of this person. */
-    public static ApiClient of(SignedIn person) {
+    public static ApiClient of(SignedInUser person) {
         AccountService accountService = TestApplication.running().the(AccountService.class);
         String key = TestApplication.running()
                 .the(ApiKeyIssuer.class)

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.testing;
 
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -21,7 +21,7 @@ public record Batch(String ref, String product, String gtin, List<String> codes)
         String code = code(index);
         return IntStream.rangeClosed(0, 9)
                 .mapToObj(digit -> code.substring(0, 9) + digit + code.substring(10))
-                .filter(typed -> !typed.equals(code) && !LabelText.suggestsOtherKeyboard(typed))
+                .filter(typed -> !typed.equals(code) && !ScannedLabelText.suggestsOtherKeyboard(typed))
                 .findFirst()
                 .orElseThrow();
     }

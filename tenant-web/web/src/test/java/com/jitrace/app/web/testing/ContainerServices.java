@@ -1,6 +1,6 @@
 package com.jitrace.app.web.testing;
 
-import com.jitrace.app.web.security.signin.AccountStore;
+import com.jitrace.app.web.security.signin.AccountIdentityStore;
 import com.jitrace.chain.adapter.http.ReadInterface;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.node.Node;
@@ -28,8 +28,8 @@ class ContainerServices {
     }
 
     @Produces
-    static IdentityStoreHandler stores(AccountStore accounts) {
-        return accounts::validate;
+    static IdentityStoreHandler stores(AccountIdentityStore accountIdentityStore) {
+        return accountIdentityStore::validate;
     }
 
     @Produces

@@ -28,7 +28,7 @@ import com.jitrace.app.web.security.SupportFilter;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.CodeGuessLimiter;
 import com.jitrace.app.web.security.address.HiddenCodeLimiter;
-import com.jitrace.app.web.security.signin.AccountStore;
+import com.jitrace.app.web.security.signin.AccountIdentityStore;
 import com.jitrace.app.web.security.signin.CallerAuthentication;
 import com.jitrace.app.web.security.signin.ProjectionFilter;
 import com.jitrace.app.web.template.LegalLinks;
@@ -70,7 +70,7 @@ public final class WebBeans implements Extension {
     private static final List<Class<?>> PUBLIC = List.of(
             ContainerServices.class,
             BikePack.class,
-            AccountStore.class,
+            AccountIdentityStore.class,
             AnonymousRateLimits.class,
             CallerAuthentication.class,
             CodeGuessLimiter.class,
@@ -100,8 +100,8 @@ public final class WebBeans implements Extension {
 
     /** The beans of the console's lists whose exports are imported again. An export needs no Faces. */
     private static final List<String> OF_LISTS = List.of(
-            "console.catalogue.PhrasesBean",
-            "console.form.ListMessages",
+            "console.catalogue.BrandTranslationsBean",
+            "console.form.SaveResultMessages",
             "console.goods.LotsPage",
             "console.insight.DisplayTexts",
             "console.insight.ProductList",

@@ -2,8 +2,8 @@ package com.jitrace.app.exchange.epcis.capture;
 
 import com.jitrace.app.exchange.epcis.format.EventFault;
 import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
+import com.jitrace.app.exchange.epcis.step.EpcisStepPlan;
 import com.jitrace.app.exchange.epcis.step.EpcisStepPlanner;
-import com.jitrace.app.exchange.epcis.step.StepPlan;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
 import com.jitrace.app.limit.ReadMemoryBudget;
@@ -128,7 +128,7 @@ class CaptureProcessingTask implements EpcisTask {
     private void plan(OpenCapture capture) {
         DuplicateEventFilter arrived = unitOfWork.inTransaction(() -> new DuplicateEventFilter(
                 cursorRepository.height(), openEventRepository, epcisEventRepository, capture.rows()));
-        StepPlan plan = epcisStepPlanner.plan(arrived.toRun, arrived.backlog, capture.allOrNothing);
+        EpcisStepPlan plan = epcisStepPlanner.plan(arrived.toRun, arrived.backlog, capture.allOrNothing);
         long now = unitOfWork.now();
         capture.change(unitOfWork, rows -> {
             if (plan.adoptedBatches().isEmpty()) {
@@ -159,7 +159,7 @@ class CaptureProcessingTask implements EpcisTask {
                                     "Something broke on our side. Send the document again, and tell the operators if this happens twice.")),
                     now);
         }
-        CaptureResult result = new CaptureResult(openEventRepository, capture, rows, now);
+        CaptureEventSorter result = new CaptureEventSorter(openEventRepository, capture, rows, now);
         if (stopped) {
             result.rollBack();
         }

@@ -3,7 +3,7 @@ package com.jitrace.app.exchange.epcis.capture;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.WorkOrigin;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -29,7 +29,7 @@ class CaptureSenderContext {
                         .byId(account)
                         .filter(who ->
                                 accountService.having(organisation, who.roles()).contains(account))
-                        .orElseGet(() -> new SignedIn(account, organisation.value(), "", "", Set.of(Role.AUDITOR))),
+                        .orElseGet(() -> new SignedInUser(account, organisation.value(), "", "", Set.of(Role.AUDITOR))),
                 WorkOrigin.ACCEPTED_JOB);
     }
 }

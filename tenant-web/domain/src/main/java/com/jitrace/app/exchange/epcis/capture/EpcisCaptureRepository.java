@@ -2,12 +2,12 @@ package com.jitrace.app.exchange.epcis.capture;
 
 import com.jitrace.app.exchange.epcis.format.EventFault;
 import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
-import com.jitrace.app.exchange.epcis.step.EventHold;
+import com.jitrace.app.exchange.epcis.step.EpcisStepPlan;
+import com.jitrace.app.exchange.epcis.step.EventHoldReason;
 import com.jitrace.app.exchange.epcis.step.EventStep;
 import com.jitrace.app.exchange.epcis.step.NoMovementReason;
-import com.jitrace.app.exchange.epcis.step.StepPlan;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
-import com.jitrace.app.exchange.epcis.store.LongRowRepository;
+import com.jitrace.app.exchange.epcis.store.LargeRowInsertRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** The rows of one capture, in the open database. */
-record EpcisCaptureRepository(LongRowRepository longRowRepository, Session session, long number) {
+record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Session session, long number) {
     private static final int RANGE_PLACES_MIN = 32;
 
     EpcisCapture read(int errorsMax) {
@@ -245,7 +245,7 @@ record EpcisCaptureRepository(LongRowRepository longRowRepository, Session sessi
         }
     }
 
-    void addSteps(List<StepPlan.Planned> steps) {
+    void addSteps(List<EpcisStepPlan.Planned> steps) {
         longRowRepository.insert(
                 "INSERT INTO epcis_step (capture, place, act, wave, step)",
                 steps.stream()
@@ -325,23 +325,26 @@ record EpcisCaptureRepository(LongRowRepository longRowRepository, Session sessi
 
     /** Leaves these events out. */
     void refuse(List<EventFault> errors, long now) {
-        hold(errors.stream().map(EventHold::refused).toList(), now);
+        hold(errors.stream().map(EventHoldReason::refused).toList(), now);
     }
 
     /** Drops the steps of these events, unless they move a part of their goods. An event that is stored already cannot be refused, and waits for a person. */
-    void hold(List<EventHold> found, long now) {
+    void hold(List<EventHoldReason> found, long now) {
         if (found.isEmpty()) {
             return;
         }
         Set<Integer> stored = placesStoredBefore();
-        List<EventHold> holds = found.stream()
+        List<EventHoldReason> holds = found.stream()
                 .map(one -> one.refuses() && stored.contains(one.place())
-                        ? new EventHold(one.fault(), EventHold.Cause.PERSON)
+                        ? new EventHoldReason(one.fault(), EventHoldReason.Cause.PERSON)
                         : one)
                 .toList();
         note(
                 true,
-                holds.stream().filter(EventHold::refuses).map(EventHold::fault).toList(),
+                holds.stream()
+                        .filter(EventHoldReason::refuses)
+                        .map(EventHoldReason::fault)
+                        .toList(),
                 now);
         longRowRepository.insert(
                 "REPLACE INTO epcis_hold (capture, " + OpenEventRepository.HOLD_COLUMNS + ")",
@@ -353,16 +356,16 @@ record EpcisCaptureRepository(LongRowRepository longRowRepository, Session sessi
                         number,
                         holds.stream()
                                 .filter(one -> one.rest().isEmpty())
-                                .map(EventHold::place)
+                                .map(EventHoldReason::place)
                                 .toList())
                 .execute(session);
     }
 
-    Map<Integer, EventHold> holds() {
+    Map<Integer, EventHoldReason> holds() {
         return Sql.of("SELECT " + OpenEventRepository.HOLD_COLUMNS + " FROM epcis_hold WHERE capture = ?", number)
                 .list(session, OpenEventRepository::hold)
                 .stream()
-                .collect(Collectors.toMap(EventHold::place, hold -> hold));
+                .collect(Collectors.toMap(EventHoldReason::place, hold -> hold));
     }
 
     void delete() {
@@ -408,18 +411,18 @@ record EpcisCaptureRepository(LongRowRepository longRowRepository, Session sessi
     @Dependent
     static class Factory {
 
-        private final LongRowRepository longRowRepository;
+        private final LargeRowInsertRepository largeRowInsertRepository;
         private final Session session;
 
         @Inject
-        Factory(LongRowRepository longRowRepository, Session session) {
+        Factory(LargeRowInsertRepository largeRowInsertRepository, Session session) {
 
-            this.longRowRepository = longRowRepository;
+            this.largeRowInsertRepository = largeRowInsertRepository;
             this.session = session;
         }
 
         EpcisCaptureRepository create(long number) {
-            return new EpcisCaptureRepository(longRowRepository, session, number);
+            return new EpcisCaptureRepository(largeRowInsertRepository, session, number);
         }
 
         Optional<EpcisCaptureRepository> of(String id) {

@@ -1,15 +1,15 @@
 package com.jitrace.app.exchange.epcis.capture;
 
-import com.jitrace.app.exchange.epcis.format.DocumentLimits;
 import com.jitrace.app.exchange.epcis.format.EpcisDocument;
 import com.jitrace.app.exchange.epcis.format.EpcisException;
 import com.jitrace.app.exchange.epcis.format.EventFault;
+import com.jitrace.app.exchange.epcis.format.LimitedDocumentStream;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.limit.ReadMemoryBudget;
 import com.jitrace.app.limit.WorkSlots;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -91,9 +91,9 @@ public class EpcisCaptureService {
                 StandardOpenOption.READ,
                 StandardOpenOption.WRITE,
                 StandardOpenOption.DELETE_ON_CLOSE)) {
-            file.transferFrom(Channels.newChannel(document), 0, DocumentLimits.DOCUMENT_BYTES_MAX + 1L);
+            file.transferFrom(Channels.newChannel(document), 0, LimitedDocumentStream.DOCUMENT_BYTES_MAX + 1L);
             // transferFrom hides a failure after the first bytes, such as that of a body over its limit
-            DocumentLimits.requireSize(file.size() + document.readNBytes(1).length);
+            LimitedDocumentStream.requireSize(file.size() + document.readNBytes(1).length);
             if (!ReadMemoryBudget.isEnoughFor(file.size() * HEAP_BYTES_PER_BYTE)) {
                 throw new EpcisException(
                         EpcisException.Kind.CAPTURE_LIMIT,
@@ -117,7 +117,7 @@ public class EpcisCaptureService {
                     "Nothing was stored. Event " + first.event() + ": " + first.detail(),
                     document.faults());
         }
-        SignedIn who = unitOfWork.user();
+        SignedInUser who = unitOfWork.user();
         partnerStorageQuota.requireRoom(who.organisation());
         long now = unitOfWork.now();
         return unitOfWork.inTransaction(() -> {
@@ -148,7 +148,7 @@ public class EpcisCaptureService {
 
     public Optional<EpcisCapture> find(String id) {
         return unitOfWork.inTransaction(
-                () -> epcisCaptureRepositoryFactory.of(id).map(rows -> rows.read(DocumentLimits.EVENTS_MAX)));
+                () -> epcisCaptureRepositoryFactory.of(id).map(rows -> rows.read(LimitedDocumentStream.EVENTS_MAX)));
     }
 
     /**

@@ -3,7 +3,7 @@ package com.jitrace.app.exchange.epcis.capture;
 import com.jitrace.app.exchange.epcis.capture.EpcisAnchorRepository.DueAnchor;
 import com.jitrace.app.exchange.epcis.format.EventFault;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -74,7 +74,7 @@ class EventAnchorTask implements EpcisTask {
 
     private void sendOrSettle(DueAnchor anchor, String leaves, Optional<String> author) {
         if (anchor.submission() == 0 && author.isPresent()) {
-            SignedIn who = unitOfWork.user();
+            SignedInUser who = unitOfWork.user();
             epcisAnchorRepository.markSent(
                     anchor.firstEvent(),
                     outbox.add(

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
-import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Comparator;
@@ -14,10 +14,10 @@ import java.util.Optional;
 @ApplicationScoped
 class NoteSignerFinder {
     private final OrganisationDirectory organisationDirectory;
-    private final ChainRules rules;
+    private final ChainRulesVersion rules;
 
     @Inject
-    NoteSignerFinder(OrganisationDirectory organisationDirectory, ChainRules rules) {
+    NoteSignerFinder(OrganisationDirectory organisationDirectory, ChainRulesVersion rules) {
         this.organisationDirectory = organisationDirectory;
         this.rules = rules;
     }

@@ -1,11 +1,11 @@
 package com.jitrace.app.exchange.epcis.capture;
 
-import com.jitrace.app.exchange.epcis.format.DocumentLimits;
 import com.jitrace.app.exchange.epcis.format.EventFault;
+import com.jitrace.app.exchange.epcis.format.LimitedDocumentStream;
 import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
-import com.jitrace.app.exchange.epcis.step.EventHold;
+import com.jitrace.app.exchange.epcis.step.EventHoldReason;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
-import com.jitrace.app.exchange.epcis.store.LongRowRepository;
+import com.jitrace.app.exchange.epcis.store.LargeRowInsertRepository;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
@@ -46,29 +46,29 @@ class OpenEventRepository {
     private static final long REFUSED_CHARACTERS_MAX = 200_000_000;
 
     /** One capture's row of an event; an event that was sent again has several. */
-    record OpenEvent(long capture, String key, EventHold hold) {}
+    record OpenEvent(long capture, String key, EventHoldReason hold) {}
 
     private final Session session;
 
-    private final LongRowRepository longRowRepository;
+    private final LargeRowInsertRepository largeRowInsertRepository;
     private final EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory;
     private final CursorRepository cursorRepository;
 
     @Inject
     OpenEventRepository(
             Session session,
-            LongRowRepository longRowRepository,
+            LargeRowInsertRepository largeRowInsertRepository,
             EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory,
             CursorRepository cursorRepository) {
 
         this.session = session;
 
-        this.longRowRepository = longRowRepository;
+        this.largeRowInsertRepository = largeRowInsertRepository;
         this.epcisCaptureRepositoryFactory = epcisCaptureRepositoryFactory;
         this.cursorRepository = cursorRepository;
     }
 
-    static List<Object> values(long capture, EventHold hold) {
+    static List<Object> values(long capture, EventHoldReason hold) {
         return List.of(
                 capture,
                 hold.place(),
@@ -79,10 +79,10 @@ class OpenEventRepository {
                 String.join("\n", hold.rest()));
     }
 
-    static EventHold hold(ResultSet row) throws SQLException {
-        return new EventHold(
+    static EventHoldReason hold(ResultSet row) throws SQLException {
+        return new EventHoldReason(
                 EpcisCaptureRepository.fault(row),
-                EventHold.Cause.valueOf(row.getString("cause")),
+                EventHoldReason.Cause.valueOf(row.getString("cause")),
                 row.getString("subject"),
                 row.getString("rest").lines().toList());
     }
@@ -120,10 +120,10 @@ class OpenEventRepository {
     }
 
     /** The earlier rows of a waiting event become copies without its text. */
-    void add(OpenCapture capture, List<EventHold> holds, Map<Integer, ValidatedEvent> events, long now) {
+    void add(OpenCapture capture, List<EventHoldReason> holds, Map<Integer, ValidatedEvent> events, long now) {
         List<List<Object>> rows = new ArrayList<>();
         List<String> waiting = new ArrayList<>();
-        for (EventHold hold : holds) {
+        for (EventHoldReason hold : holds) {
             ValidatedEvent event = Objects.requireNonNull(events.get(hold.place()));
             List<Object> row = new ArrayList<>(values(capture.number, hold));
             row.addAll(List.of(
@@ -145,14 +145,14 @@ class OpenEventRepository {
         }
         Sql.of("UPDATE epcis_open SET is_copy = TRUE, retried = FALSE, body = '' WHERE event_key IN (?)", waiting)
                 .execute(session);
-        longRowRepository.insert(
+        largeRowInsertRepository.insert(
                 "REPLACE INTO epcis_open (capture, " + HOLD_COLUMNS + ", " + EpcisEventRepository.KEPT_COLUMNS
                         + ", event_key, characters, account_id, held_at, retried, seen_height, late_at)",
                 rows);
     }
 
     /** Gives a row the reason that a later run has found. */
-    void update(OpenEvent row, EventHold hold) {
+    void update(OpenEvent row, EventHoldReason hold) {
         if (!row.hold().fault().detail().equals(hold.fault().detail())
                 || row.hold().cause() != hold.cause()
                 || !row.hold().rest().equals(hold.rest())) {
@@ -205,7 +205,7 @@ class OpenEventRepository {
     }
 
     /** The first few reasons why a capture's events are open; those that need a person come first. */
-    List<EventHold> reasons(long capture) {
+    List<EventHoldReason> reasons(long capture) {
         return where(Sql.of("capture = ? AND code <> '' ORDER BY retried, place LIMIT ?", capture, REASONS_MAX))
                 .stream()
                 .map(OpenEvent::hold)
@@ -248,7 +248,7 @@ class OpenEventRepository {
                         now,
                         EVENTS_MAX)
                 .list(session, row -> Map.entry(row.getString("event_key"), row.getInt("characters")))) {
-            if (characters < DocumentLimits.DOCUMENT_BYTES_MAX / 4) {
+            if (characters < LimitedDocumentStream.DOCUMENT_BYTES_MAX / 4) {
                 keys.add(event.getKey());
             }
             characters += event.getValue();

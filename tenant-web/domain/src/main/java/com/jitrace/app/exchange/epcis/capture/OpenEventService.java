@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.epcis.capture;
 
-import com.jitrace.app.exchange.epcis.step.EventHold;
+import com.jitrace.app.exchange.epcis.step.EventHoldReason;
 import com.jitrace.app.exchange.epcis.step.NoMovementReason;
 import com.jitrace.app.exchange.epcis.step.OutsideCustomerRepository;
 import com.jitrace.app.organisation.account.Allowed;
@@ -30,7 +30,11 @@ public class OpenEventService {
      * @param customers the GLNs that no brand has listed
      */
     public record OpenDocument(
-            EpcisCapture capture, int refused, boolean needsPerson, List<EventHold> reasons, List<String> customers) {}
+            EpcisCapture capture,
+            int refused,
+            boolean needsPerson,
+            List<EventHoldReason> reasons,
+            List<String> customers) {}
 
     private final UnitOfWork unitOfWork;
     private final WorkRunner runner;

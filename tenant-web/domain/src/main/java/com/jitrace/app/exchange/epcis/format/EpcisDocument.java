@@ -37,7 +37,7 @@ public final class EpcisDocument {
     /** Throws {@link EpcisException} when the document as a whole cannot be read, or passes a limit. A single event counts as a document. */
     public static EpcisDocument read(InputStream bytes) {
         EpcisDocument document = new EpcisDocument();
-        DocumentLimits limits = new DocumentLimits(bytes);
+        LimitedDocumentStream limits = new LimitedDocumentStream(bytes);
         try {
             InputStream in = new BufferedInputStream(limits);
             in.mark(LOOK_AHEAD_BYTES);
@@ -59,7 +59,7 @@ public final class EpcisDocument {
 
     /** Reads any JSON object within the limits of an event, such as a query; throws {@link EpcisException}. */
     public static JsonObject readObject(InputStream bytes) {
-        DocumentLimits limits = new DocumentLimits(bytes);
+        LimitedDocumentStream limits = new LimitedDocumentStream(bytes);
         return JsonDocumentReader.read(limits, limits, JsonDocumentReader::whole);
     }
 
@@ -78,7 +78,8 @@ public final class EpcisDocument {
         } catch (EpcisException | DateTimeException e) {
             faults.add(new EventFault(position, "epcis.form", String.valueOf(e.getMessage())));
         }
-        DocumentLimits.require(identifiers, DocumentLimits.IDENTIFIERS_MAX, "EPCs and classes in a document");
+        LimitedDocumentStream.require(
+                identifiers, LimitedDocumentStream.IDENTIFIERS_MAX, "EPCs and classes in a document");
     }
 
     private ValidatedEvent checked(Unchecked one) {

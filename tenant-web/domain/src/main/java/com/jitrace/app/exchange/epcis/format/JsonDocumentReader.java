@@ -58,17 +58,17 @@ final class JsonDocumentReader {
     }
 
     private final JsonParser parser;
-    private final DocumentLimits limits;
+    private final LimitedDocumentStream limits;
     private final Deque<Members> events = new ArrayDeque<>();
     private boolean hasEventList;
 
-    private JsonDocumentReader(JsonParser parser, DocumentLimits limits) {
+    private JsonDocumentReader(JsonParser parser, LimitedDocumentStream limits) {
         this.parser = parser;
         this.limits = limits;
     }
 
-    static <T> T read(InputStream in, DocumentLimits limits, Function<JsonDocumentReader, T> work) {
-        try (JsonParser parser = JsonTrees.PROVIDER.createParser(new FillingReader(in))) {
+    static <T> T read(InputStream in, LimitedDocumentStream limits, Function<JsonDocumentReader, T> work) {
+        try (JsonParser parser = JsonTreeEditor.PROVIDER.createParser(new FillingReader(in))) {
             return work.apply(new JsonDocumentReader(parser, limits));
         } catch (JsonException | NoSuchElementException e) {
             if (e.getCause() instanceof CharacterCodingException) {
@@ -208,7 +208,7 @@ final class JsonDocumentReader {
         if (text.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE)) {
             throw invalid("A text has half of a surrogate pair");
         }
-        return JsonTrees.PROVIDER.createValue(text).toString();
+        return JsonTreeEditor.PROVIDER.createValue(text).toString();
     }
 
     private EpcisException invalid(String what) {

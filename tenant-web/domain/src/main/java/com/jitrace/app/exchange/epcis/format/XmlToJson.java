@@ -72,13 +72,13 @@ final class XmlToJson {
         Map<String, Object> fields = converter.fields(event, true);
         JsonObjectBuilder context = JsonFactory.object();
         converter.prefixes.forEach((namespace, prefix) -> context.add(prefix, namespace));
-        return JsonTrees.PROVIDER
+        return JsonTreeEditor.PROVIDER
                 .createObjectBuilder()
                 .add(
                         "@context",
                         JsonFactory.array().add(ExtensionNamespaces.CONTEXT).add(context))
                 .add("type", event.getLocalName())
-                .addAll(JsonTrees.PROVIDER.createObjectBuilder(fields))
+                .addAll(JsonTreeEditor.PROVIDER.createObjectBuilder(fields))
                 .build();
     }
 

@@ -8,7 +8,7 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.CodeRevealService;
 import com.jitrace.app.goods.code.CodeRevealService.CodePurpose;
 import com.jitrace.app.goods.code.CodeRevealService.RevealedCodes;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
@@ -38,7 +38,7 @@ public class RecordEventTask implements EpcisTask {
     private static final int PORTIONS_PER_REQUEST_MAX = 10;
 
     /** The entries up to a log index. */
-    private record Portion(long last, List<RecordedEntry> entries) {}
+    private record Portion(long last, List<RecordedEntryEvent> entries) {}
 
     /** Those that a request has left to the background. After a restart, the next request names them again. */
     private final Set<OrganisationId> behind = ConcurrentHashMap.newKeySet();
@@ -131,15 +131,16 @@ public class RecordEventTask implements EpcisTask {
     private Map<String, RevealedCodes> reveal(OrganisationId reader, Portion portion) {
         Map<String, RevealedCodes> revealed = new HashMap<>();
         portion.entries().stream()
-                .flatMap(RecordedEntry::serials)
-                .collect(Collectors.groupingBy(Selection.Range::ref, Collectors.summingLong(RecordedEntry::count)))
+                .flatMap(RecordedEntryEvent::serials)
+                .collect(Collectors.groupingBy(
+                        GoodsSelection.Range::ref, Collectors.summingLong(RecordedEntryEvent::count)))
                 .forEach((ref, count) -> codeRevealService
                         .open(reader, CodePurpose.EVENTS, ref, count)
                         .ifPresent(codes -> revealed.put(ref, codes)));
         return revealed;
     }
 
-    private void addSerials(RecordedEntry entry, Map<String, RevealedCodes> revealed) {
+    private void addSerials(RecordedEntryEvent entry, Map<String, RevealedCodes> revealed) {
         entry.serials()
                 .forEach(range -> Optional.ofNullable(revealed.get(range.ref()))
                         .filter(RevealedCodes::isAdopted)
@@ -158,12 +159,12 @@ public class RecordEventTask implements EpcisTask {
     private Portion read(Set<String> own, long after) {
         List<Long> leaves = entryFeedQueries.leavesAfter(after, ENTRIES_AT_ONCE_MAX);
         Set<String> captured = capturedEntryRepository.between(after + 1, leaves.isEmpty() ? after : leaves.getLast());
-        List<RecordedEntry> entries = new ArrayList<>();
+        List<RecordedEntryEvent> entries = new ArrayList<>();
         long last = after;
         int items = 0;
         for (int at = 0; at < leaves.size() && items < ITEMS_AT_ONCE_MAX; at++) {
             last = leaves.get(at);
-            for (RecordedEntry entry : recordedEntryReader.read(last, own, captured)) {
+            for (RecordedEntryEvent entry : recordedEntryReader.read(last, own, captured)) {
                 entries.add(entry);
                 items += entry.listedItems() + entry.items.size();
             }

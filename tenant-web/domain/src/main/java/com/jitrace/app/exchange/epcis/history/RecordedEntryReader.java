@@ -2,11 +2,11 @@ package com.jitrace.app.exchange.epcis.history;
 
 import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.despatch.DespatchRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.json.JsonFactory;
@@ -60,17 +60,19 @@ class RecordedEntryReader {
      * @param own the organisation's parties
      * @param captured the names of entries that have their events already
      */
-    List<RecordedEntry> read(long leaf, Set<String> own, Set<String> captured) {
+    List<RecordedEntryEvent> read(long leaf, Set<String> own, Set<String> captured) {
         List<ItemEvent> steps =
                 itemEventRepository.after(new ItemEvent.Id(leaf, -1), entryContentQueries.countSteps(leaf));
         // a partial lift ends the whole flag, and sets a new one for the rest
-        Stream<Optional<RecordedEntry>> found = steps.isEmpty()
+        Stream<Optional<RecordedEntryEvent>> found = steps.isEmpty()
                 ? Stream.concat(Stream.of(ofStock(leaf, own)), ofRecalls(leaf))
                 : Stream.of(ofItems(steps, own, captured));
-        return found.flatMap(Optional::stream).filter(RecordedEntry::isEvent).toList();
+        return found.flatMap(Optional::stream)
+                .filter(RecordedEntryEvent::isEvent)
+                .toList();
     }
 
-    private Optional<RecordedEntry> ofItems(List<ItemEvent> steps, Set<String> own, Set<String> captured) {
+    private Optional<RecordedEntryEvent> ofItems(List<ItemEvent> steps, Set<String> own, Set<String> captured) {
         ItemEvent first = steps.getFirst();
         Set<String> refs = steps.stream().map(ItemEvent::ref).collect(Collectors.toSet());
         long ownBatches = batchQueries.countOwn(refs);
@@ -79,7 +81,7 @@ class RecordedEntryReader {
         if (captured.contains(first.entry()) || (ownBatches == 0 && !takesPart)) {
             return Optional.empty();
         }
-        RecordedEntry entry = new RecordedEntry(new RecordedEntry.Head(
+        RecordedEntryEvent entry = new RecordedEntryEvent(new RecordedEntryEvent.Head(
                 first.leafIndex(), first.act(), first.happenedAt(), first.author(), first.region()));
         // the chain takes an observation or a return also from a party that never held the items
         entry.showsSerials = ownBatches == refs.size()
@@ -95,7 +97,7 @@ class RecordedEntryReader {
         }
         steps.stream()
                 .filter(step -> step.viaUnit().isEmpty())
-                .forEach(step -> entry.items.add(new Selection.Range(step.ref(), step.first(), step.last())));
+                .forEach(step -> entry.items.add(new GoodsSelection.Range(step.ref(), step.first(), step.last())));
         steps.stream()
                 .map(ItemEvent::viaUnit)
                 .filter(id -> !id.isEmpty())
@@ -115,28 +117,28 @@ class RecordedEntryReader {
         return Optional.of(entry);
     }
 
-    private Optional<RecordedEntry> withParts(RecordedEntry entry) {
+    private Optional<RecordedEntryEvent> withParts(RecordedEntryEvent entry) {
         long leaf = entry.head.leaf();
         for (EntryContentQueries.Parts parts : entryContentQueries.parts(leaf)) {
             entry.parentItem =
-                    Optional.of(new Selection.Range(parts.parentRef(), parts.parentIndex(), parts.parentIndex()));
-            entry.items.add(new Selection.Range(parts.partRef(), parts.partFirst(), parts.partLast()));
+                    Optional.of(new GoodsSelection.Range(parts.parentRef(), parts.parentIndex(), parts.parentIndex()));
+            entry.items.add(new GoodsSelection.Range(parts.partRef(), parts.partFirst(), parts.partLast()));
         }
         for (StockEvent counted : entryContentQueries.stockEvents(leaf)) {
             StockEvent.Flow flow = counted.flow();
             String[] item = (flow.to().contains("/") ? flow.to() : flow.from()).split("/", -1);
-            entry.parentItem =
-                    Optional.of(new Selection.Range(item[0], Integer.parseInt(item[1]), Integer.parseInt(item[1])));
+            entry.parentItem = Optional.of(
+                    new GoodsSelection.Range(item[0], Integer.parseInt(item[1]), Integer.parseInt(item[1])));
             entry.quantities.put(lot(counted.lot()), flow.qty());
         }
         return entry.parentItem.map(parent -> entry);
     }
 
-    private Optional<RecordedEntry> ofStock(long leaf, Set<String> own) {
+    private Optional<RecordedEntryEvent> ofStock(long leaf, Set<String> own) {
         return entryContentQueries.stockEvents(leaf).stream().findFirst().flatMap(counted -> {
             StockEvent.Flow flow = counted.flow();
             boolean built = !counted.act().equals("stock");
-            RecordedEntry entry = new RecordedEntry(new RecordedEntry.Head(
+            RecordedEntryEvent entry = new RecordedEntryEvent(new RecordedEntryEvent.Head(
                     leaf, built ? counted.act() : act(flow), counted.blockTime(), counted.author(), counted.region()));
             entry.quantities.put(lot(counted.lot()), flow.qty());
             if (entry.head.act().equals("ship")) {
@@ -153,7 +155,7 @@ class RecordedEntryReader {
         return flow.to().isEmpty() ? "stock-out" : "ship";
     }
 
-    private Stream<Optional<RecordedEntry>> ofRecalls(long leaf) {
+    private Stream<Optional<RecordedEntryEvent>> ofRecalls(long leaf) {
         List<RecallChange> lifted = entryContentQueries.recallsLifted(leaf);
         long afterLift =
                 lifted.stream().mapToLong(lift -> lift.changedAt() + 1).max().orElse(0);
@@ -162,12 +164,12 @@ class RecordedEntryReader {
                 ofRecall(leaf, "recall", entryContentQueries.recallsSet(leaf), afterLift));
     }
 
-    private Optional<RecordedEntry> ofRecall(long leaf, String act, List<RecallChange> all, long notBefore) {
+    private Optional<RecordedEntryEvent> ofRecall(long leaf, String act, List<RecallChange> all, long notBefore) {
         if (all.isEmpty()) {
             return Optional.empty();
         }
         long at = Math.max(all.getFirst().changedAt(), notBefore);
-        RecordedEntry entry = new RecordedEntry(new RecordedEntry.Head(leaf, act, at, "", ""));
+        RecordedEntryEvent entry = new RecordedEntryEvent(new RecordedEntryEvent.Head(leaf, act, at, "", ""));
         entry.fields.add(
                 "persistentDisposition",
                 JsonFactory.object()
@@ -179,13 +181,13 @@ class RecordedEntryReader {
         for (RecallChange one : all) {
             String id = one.target();
             switch (one.scope()) {
-                case "items" -> entry.items.add(new Selection.Range(id, one.firstIndex(), one.lastIndex()));
+                case "items" -> entry.items.add(new GoodsSelection.Range(id, one.firstIndex(), one.lastIndex()));
                 case "unit" -> entry.units.add(unit(id));
                 case "lot" -> entry.quantities.put(lot(id), 0L);
                 case "product" -> entry.quantities.put(product(id), 0L);
                 default -> {
                     if (batchCount > 0) {
-                        entry.items.add(new Selection.Range(id, 0, (int) batchCount - 1));
+                        entry.items.add(new GoodsSelection.Range(id, 0, (int) batchCount - 1));
                     } else {
                         entry.quantities.put("urn:jitrace:batch:" + id, 0L);
                     }
@@ -196,7 +198,7 @@ class RecordedEntryReader {
     }
 
     /** Only when all its items are in one lot. */
-    private void addLot(RecordedEntry entry) {
+    private void addLot(RecordedEntryEvent entry) {
         List<String> lots = entry.items.stream()
                 .flatMap(some -> partOriginQueries.lotsOf(some.ref(), some.first(), some.last()).stream())
                 .distinct()
@@ -211,7 +213,7 @@ class RecordedEntryReader {
         });
     }
 
-    private void addNumbers(RecordedEntry entry, String name) {
+    private void addNumbers(RecordedEntryEvent entry, String name) {
         despatchRepository
                 .adviceOf(name)
                 .filter(DespatchAdvice::hasNumber)
@@ -231,7 +233,7 @@ class RecordedEntryReader {
                                 .toList())));
     }
 
-    private void addParties(RecordedEntry entry, String from, String to, Set<String> own) {
+    private void addParties(RecordedEntryEvent entry, String from, String to, Set<String> own) {
         entry.fields
                 .add("sourceList", party("source", from, own))
                 .add("destinationList", party("destination", to, own));
@@ -252,7 +254,7 @@ class RecordedEntryReader {
         return epcisHistoryQueries
                 .unitNumber(id)
                 .filter(number -> !UnitNumber.isOwn(number))
-                .map(number -> LabelText.printed(number)
+                .map(number -> ScannedLabelText.printed(number)
                         .filter(PrintedSerial::hasGtin)
                         .map(serial -> serial.uri(Epc.HOST))
                         .orElse(Epc.HOST + "/00/" + number))

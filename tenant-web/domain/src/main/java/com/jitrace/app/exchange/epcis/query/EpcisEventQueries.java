@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.epcis.query;
 
-import com.jitrace.app.exchange.epcis.format.DocumentWriter;
+import com.jitrace.app.exchange.epcis.format.EpcisDocumentWriter;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
@@ -100,7 +100,7 @@ final class EpcisEventQueries {
     }
 
     EventPage page(PageToken start, int perPage) {
-        List<DocumentWriter.Dated> found = new ArrayList<>();
+        List<EpcisDocumentWriter.Dated> found = new ArrayList<>();
         PageToken at = start;
         int examined = 0;
         int examinedCharacters = 0;

@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.epcis.query;
 
-import com.jitrace.app.exchange.epcis.store.IndexedField;
+import com.jitrace.app.exchange.epcis.store.EpcisIndexedField;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -20,14 +20,14 @@ class EpcisFilterQueries {
     }
 
     /** A condition on the index that finds at least all that match. */
-    static Sql condition(EpcPattern pattern, IndexedField field) {
+    static Sql condition(EpcPattern pattern, EpcisIndexedField field) {
         String term = field.term(pattern.start());
         return pattern.open()
                 ? Sql.of("term >= ? AND term < ?", term, term + Character.toString(Character.MAX_CODE_POINT))
                 : Sql.of("term = ?", term);
     }
 
-    List<String> nextValue(IndexedField field, String after) {
+    List<String> nextValue(EpcisIndexedField field, String after) {
         return Sql.of(
                         "SELECT term FROM epcis_term WHERE term > ? AND ? ORDER BY term LIMIT 1",
                         field.term(after),

@@ -1,10 +1,10 @@
 package com.jitrace.app.exchange.epcis.query;
 
-import com.jitrace.app.exchange.epcis.format.DocumentWriter;
+import com.jitrace.app.exchange.epcis.format.EpcisDocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisException;
 import com.jitrace.app.exchange.epcis.history.RecordEventTask;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
-import com.jitrace.app.exchange.epcis.store.IndexedField;
+import com.jitrace.app.exchange.epcis.store.EpcisIndexedField;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.TeamService;
@@ -94,20 +94,20 @@ public class EpcisQueryService {
     }
 
     /** The stored event with this id and its error declaration, without waiting for older records. */
-    public List<DocumentWriter.Dated> withId(String eventId) {
+    public List<EpcisDocumentWriter.Dated> withId(String eventId) {
         teamService.leader();
         return justCaptured(eventId);
     }
 
     /** The same for the answer to the capture that has brought this event, which needs no administrator. */
-    public List<DocumentWriter.Dated> justCaptured(String eventId) {
+    public List<EpcisDocumentWriter.Dated> justCaptured(String eventId) {
         return unitOfWork.inTransaction(() -> epcisEventRepository.withId(eventId)).stream()
                 .map(EpcisEventRepository.Row::dated)
                 .toList();
     }
 
     /** The values that occur in a field, ascending behind {@code after}. */
-    public List<String> values(IndexedField field, String after, int rowsMax) {
+    public List<String> values(EpcisIndexedField field, String after, int rowsMax) {
         requireCurrent();
         return unitOfWork.inTransaction(() -> {
             List<String> found = new ArrayList<>();

@@ -6,7 +6,7 @@ import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.exchange.epcis.format.EpcisException;
 import com.jitrace.app.exchange.epcis.format.EventHash;
 import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
-import com.jitrace.app.exchange.epcis.store.IndexedField;
+import com.jitrace.app.exchange.epcis.store.EpcisIndexedField;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.math.BigDecimal;
@@ -37,7 +37,7 @@ public final class EventQuery {
         }
     }
 
-    record IndexTerm(EpcPattern pattern, IndexedField field) {}
+    record IndexTerm(EpcPattern pattern, EpcisIndexedField field) {}
 
     final List<Narrowing> narrowings = new ArrayList<>();
     final Optional<Long> happenedFrom;
@@ -145,8 +145,8 @@ public final class EventQuery {
             throw wrong("EQ_action takes ADD, OBSERVE and DELETE.");
         }
         String operator = parts.group(1);
-        QueryField field =
-                operator.equals("MATCH") ? QueryField.ofMatch(parts.group(2)) : QueryField.of(parts.group(2));
+        EpcisQueryField field =
+                operator.equals("MATCH") ? EpcisQueryField.ofMatch(parts.group(2)) : EpcisQueryField.of(parts.group(2));
         switch (operator) {
             case "MATCH", "WD" ->
                 match(
@@ -181,7 +181,7 @@ public final class EventQuery {
                 || (!name.endsWith("lotNumber") && value.matches("-?(0|[1-9]\\d{0,30})(\\.\\d{1,30})?"));
     }
 
-    private void match(QueryField field, List<EpcPattern> patterns, List<String> countedEntries) {
+    private void match(EpcisQueryField field, List<EpcPattern> patterns, List<String> countedEntries) {
         tests.add(event -> field.values().apply(event).stream()
                         .map(CbvVocabulary::comparable)
                         .anyMatch(value -> patterns.stream().anyMatch(pattern -> pattern.matches(value)))
@@ -190,12 +190,12 @@ public final class EventQuery {
                 .ifPresent(index -> narrowings.add(new Narrowing(Stream.concat(
                                 patterns.stream().map(pattern -> new IndexTerm(pattern, index)),
                                 countedEntries.stream()
-                                        .map(leaf ->
-                                                new IndexTerm(EpcPattern.exactly(leaf), IndexedField.COUNTED_ENTRY)))
+                                        .map(leaf -> new IndexTerm(
+                                                EpcPattern.exactly(leaf), EpcisIndexedField.COUNTED_ENTRY)))
                         .toList())));
     }
 
-    private void compare(QueryField field, String operator, List<String> values) {
+    private void compare(EpcisQueryField field, String operator, List<String> values) {
         String written = String.join("|", values);
         Function<String, Optional<BigDecimal>> reader =
                 EventHash.number(written).isPresent() ? EventHash::number : EventQuery::asTime;

@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.epcis.query;
 
-import com.jitrace.app.exchange.epcis.format.DocumentWriter;
+import com.jitrace.app.exchange.epcis.format.EpcisDocumentWriter;
 import com.jitrace.app.exchange.epcis.history.RecordEventTask;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -19,7 +19,7 @@ public class NewEventFinder {
      * @param cursor behind these events
      * @param complete whether no more are waiting
      */
-    public record Found(List<DocumentWriter.Dated> events, long cursor, boolean complete) {}
+    public record Found(List<EpcisDocumentWriter.Dated> events, long cursor, boolean complete) {}
 
     private final Databases databases;
     private final RecordEventTask recordEventTask;

@@ -59,7 +59,7 @@ public class EpcisStepPlanner {
      * @param events by their place in the document
      * @param allOrNothing whether the rules are asked about all steps in advance
      */
-    public StepPlan plan(Map<Integer, ValidatedEvent> events, CaptureBacklog backlog, boolean allOrNothing) {
+    public EpcisStepPlan plan(Map<Integer, ValidatedEvent> events, CaptureBacklog backlog, boolean allOrNothing) {
         Set<String> declaredWrong = Stream.concat(
                         backlog.declaredWrong().stream(),
                         events.values().stream()
@@ -67,9 +67,9 @@ public class EpcisStepPlanner {
                                 .map(ValidatedEvent::id))
                 .collect(Collectors.toSet());
         // each event is read twice, so that only one tree is in memory
-        DocumentOutline outline = new DocumentOutline();
+        EpcisDocumentOutline outline = new EpcisDocumentOutline();
         events.forEach((place, event) -> outline.add(place, event.event(), !declaredWrong.contains(event.id())));
-        StepPlan plan = new StepPlan(allOrNothing);
+        EpcisStepPlan plan = new EpcisStepPlan(allOrNothing);
         MappingContext context =
                 mappingContextFactory.open(unitOfWork.user().organisation(), plan, outline, unitOfWork.now());
         context.goods().unfilled.addAll(backlog.unfilledUnits());
@@ -77,7 +77,8 @@ public class EpcisStepPlanner {
         if (!plan.adoptedBatches().isEmpty()) {
             return plan;
         }
-        LotCorrections lots = new LotCorrections(context, events, outline, earlierDeclarations(context, outline));
+        LotCorrectionFinder lots =
+                new LotCorrectionFinder(context, events, outline, earlierDeclarations(context, outline));
         // later events are taken back first
         new TreeMap<>(events).descendingMap().forEach((place, event) -> {
             if (lots.answers(place)) {
@@ -108,7 +109,7 @@ public class EpcisStepPlanner {
         return plan;
     }
 
-    private List<ValidatedEvent> earlierDeclarations(MappingContext context, DocumentOutline outline) {
+    private List<ValidatedEvent> earlierDeclarations(MappingContext context, EpcisDocumentOutline outline) {
         return outline.commissioned.isEmpty()
                 ? List.of()
                 : unitOfWork.readDatabaseOf(
@@ -122,24 +123,24 @@ public class EpcisStepPlanner {
         return eventWaypointRecorder.add(events);
     }
 
-    /** Whether the serials of these {@linkplain StepPlan#adoptedBatches batches} are found now. */
+    /** Whether the serials of these {@linkplain EpcisStepPlan#adoptedBatches batches} are found now. */
     public boolean areIssued(List<String> batches) {
         return batches.stream().allMatch(eventSerialAdopter::isIssued);
     }
 
     /** A fault that only follows from an earlier event is no error: its event waits for that one. */
-    private void checkAll(StepPlan plan) {
-        Map<Integer, EventHold> found = epcisStepRecorder.check(plan.steps());
+    private void checkAll(EpcisStepPlan plan) {
+        Map<Integer, EventHoldReason> found = epcisStepRecorder.check(plan.steps());
         Set<Integer> held = plan.holds().stream()
                 .filter(hold -> hold.rest().isEmpty())
-                .map(EventHold::place)
+                .map(EventHoldReason::place)
                 .collect(Collectors.toCollection(HashSet::new));
-        for (StepPlan.Planned one : plan.steps()) {
-            EventHold hold = found.get(one.step().place());
+        for (EpcisStepPlan.Planned one : plan.steps()) {
+            EventHoldReason hold = found.get(one.step().place());
             if (hold != null && held.add(hold.place())) {
                 plan.hold(
                         hold.refuses() && one.after().stream().anyMatch(held::contains)
-                                ? new EventHold(hold.fault(), EventHold.Cause.EARLIER_EVENT)
+                                ? new EventHoldReason(hold.fault(), EventHoldReason.Cause.EARLIER_EVENT)
                                 : hold);
             }
         }
@@ -152,7 +153,7 @@ public class EpcisStepPlanner {
                 unitOfWork.readDatabaseOf(context.self(), () -> capturedEntryRepository.soleSubmission(key));
         Optional<String> shared =
                 unitOfWork.readDatabaseOf(context.self(), () -> capturedEntryRepository.sharedSubmissions(key));
-        Act kind = EventActs.of(mapping.event()).orElse(Act.OBSERVE);
+        Act kind = EventActMapping.of(mapping.event()).orElse(Act.OBSERVE);
         if (alone.isEmpty() && shared.isEmpty() && backlog.rests().containsKey(key)) {
             mapping.note(NoMovementReason.DECLARED_WRONG);
         } else if (alone.isEmpty() && shared.isEmpty()) {
@@ -171,8 +172,8 @@ public class EpcisStepPlanner {
     /** It needs none of the goods, so it also works for a case that its sale has emptied. */
     private static void correctWhole(EventMapping mapping, String submission) {
         MappingContext context = mapping.context();
-        DocumentUnits.Contents named =
-                new EventGoods(context.goods(), Act.CORRECT, mapping.event().epcs(EpcisEvent.EPC_FIELDS)).named;
+        DocumentPackingTracker.Contents named =
+                new EventEpcSorter(context.goods(), Act.CORRECT, mapping.event().epcs(EpcisEvent.EPC_FIELDS)).named;
         context.plan()
                 .correct(new EventStep(
                         mapping.place(),

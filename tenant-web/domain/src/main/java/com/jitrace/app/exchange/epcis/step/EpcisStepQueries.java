@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.epcis.step;
 
-import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.EntryContentQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
@@ -14,7 +14,7 @@ import org.hibernate.Session;
 /** Finds the units and items that events name, in the open database. */
 @Dependent
 class EpcisStepQueries {
-    record StoredUnit(List<Pieces.Stretch> items, List<String> units) {}
+    record StoredUnit(List<ItemSet.Stretch> items, List<String> units) {}
 
     private final Session session;
     private final UnitRepository unitRepository;
@@ -30,7 +30,7 @@ class EpcisStepQueries {
     StoredUnit findUnit(String id) {
         return new StoredUnit(
                 unitRepository.directlyInAny(List.of(id)).stream()
-                        .map(row -> new Pieces.Stretch(row.ref(), row.run().span()))
+                        .map(row -> new ItemSet.Stretch(row.ref(), row.run().span()))
                         .toList(),
                 Sql.of(
                                 "SELECT COALESCE(l.sscc, u.id) FROM (?) u LEFT JOIN unit_label l ON l.unit_id = u.id",
@@ -38,9 +38,9 @@ class EpcisStepQueries {
                         .texts(session));
     }
 
-    List<Selection.Range> itemsMovedBy(List<String> entries) {
+    List<GoodsSelection.Range> itemsMovedBy(List<String> entries) {
         return entryContentQueries.itemsMovedBy(entries).stream()
-                .map(items -> new Selection.Range(items.ref(), items.firstIndex(), items.lastIndex()))
+                .map(items -> new GoodsSelection.Range(items.ref(), items.firstIndex(), items.lastIndex()))
                 .toList();
     }
 

@@ -10,12 +10,12 @@ import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.CorrectGoods;
 import com.jitrace.app.goods.movement.command.CorrectRecord;
 import com.jitrace.app.goods.movement.command.MovementCommand;
-import com.jitrace.app.goods.movement.command.NameLot;
+import com.jitrace.app.goods.movement.command.NameLotCommand;
 import com.jitrace.app.goods.movement.step.EventTime;
 import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.VisibleCodeReader;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.assembly.AssemblyService;
@@ -50,8 +50,8 @@ public class EpcisStepRecorder {
      *
      * @param warnings of packs
      */
-    public record Attempt(List<Long> submissions, List<EventHold> holds, List<EventFault> warnings) {
-        static Attempt refused(List<EventHold> holds) {
+    public record Attempt(List<Long> submissions, List<EventHoldReason> holds, List<EventFault> warnings) {
+        static Attempt refused(List<EventHoldReason> holds) {
             return new Attempt(List.of(), holds, List.of());
         }
     }
@@ -85,9 +85,9 @@ public class EpcisStepRecorder {
     /** Divides a wave into what is recorded together. Work at the bench comes first, because not all of it can be checked in advance. */
     public List<List<EventStep>> groups(List<EventStep> wave) {
         return List.copyOf(wave.stream()
-                .sorted(Comparator.comparing(step -> !EventActs.isAtBench(step.kind())))
+                .sorted(Comparator.comparing(step -> !EventActMapping.isAtBench(step.kind())))
                 .collect(Collectors.groupingBy(
-                        step -> EventActs.isRecordedAlone(step.kind())
+                        step -> EventActMapping.isRecordedAlone(step.kind())
                                 ? String.valueOf(step.place())
                                 : step.kind().name(),
                         LinkedHashMap::new,
@@ -99,8 +99,8 @@ public class EpcisStepRecorder {
         return movementRoles.allow(step.kind());
     }
 
-    private static EventHold notAllowed(EventStep step) {
-        return new EventHold(
+    private static EventHoldReason notAllowed(EventStep step) {
+        return new EventHoldReason(
                 new EventFault(
                         step.place(),
                         "epcis.not-allowed",
@@ -108,22 +108,22 @@ public class EpcisStepRecorder {
                 otherwise(step));
     }
 
-    private static EventHold.Cause otherwise(EventStep step) {
-        return step.lenient() ? EventHold.Cause.PERSON : EventHold.Cause.REFUSED;
+    private static EventHoldReason.Cause otherwise(EventStep step) {
+        return step.lenient() ? EventHoldReason.Cause.PERSON : EventHoldReason.Cause.REFUSED;
     }
 
-    private EventHold hold(EventStep step, Refusal refusal) {
+    private EventHoldReason hold(EventStep step, MovementRefusal refusal) {
         return isEarly(refusal)
-                ? new EventHold(
+                ? new EventHoldReason(
                         step.fault(refusal),
-                        EventHold.Cause.EARLIER_EVENT,
+                        EventHoldReason.Cause.EARLIER_EVENT,
                         step.kind() == Act.PACK ? step.other() : "",
                         List.of())
-                : new EventHold(step.fault(refusal), otherwise(step));
+                : new EventHoldReason(step.fault(refusal), otherwise(step));
     }
 
     /** Goods that the sender has had and given away are not waited for: the event would move them when they come back. */
-    private boolean isEarly(Refusal refusal) {
+    private boolean isEarly(MovementRefusal refusal) {
         return refusal.blocked()
                 .map(blocked -> switch (blocked.why()) {
                     case NOT_RELEASED, NOT_SENT, TO_RECEIVE -> true;
@@ -144,13 +144,13 @@ public class EpcisStepRecorder {
     }
 
     /** Checks all steps of a document as one list; the holds by the place of their event. */
-    Map<Integer, EventHold> check(List<StepPlan.Planned> document) {
+    Map<Integer, EventHoldReason> check(List<EpcisStepPlan.Planned> document) {
         Map<Act, Boolean> acts = new EnumMap<>(Act.class);
         Predicate<EventStep> isAllowed = step -> acts.computeIfAbsent(step.kind(), act -> isAllowed(step));
         List<EventStep> allowed = document.stream()
-                .sorted(Comparator.comparingInt(StepPlan.Planned::wave)
+                .sorted(Comparator.comparingInt(EpcisStepPlan.Planned::wave)
                         .thenComparing(one -> one.step().kind()))
-                .map(StepPlan.Planned::step)
+                .map(EpcisStepPlan.Planned::step)
                 .filter(isAllowed)
                 .toList();
         return Stream.concat(
@@ -162,12 +162,12 @@ public class EpcisStepRecorder {
                                         : Stream.of(notAllowed(one.step()))),
                         allowed.isEmpty()
                                 ? Stream.empty()
-                                : refused(allowed, JoinedReleases.check(steps(allowed), movementService::check))
+                                : refused(allowed, ReleaseEventJoiner.check(steps(allowed), movementService::check))
                                         .stream())
-                .collect(Collectors.toMap(EventHold::place, hold -> hold, (first, later) -> first));
+                .collect(Collectors.toMap(EventHoldReason::place, hold -> hold, (first, later) -> first));
     }
 
-    private Stream<EventHold> againstAssembly(EventStep step) {
+    private Stream<EventHoldReason> againstAssembly(EventStep step) {
         return assemblyService.compare(scanned(step), false).refusals().stream()
                 .limit(1)
                 .map(refusal -> hold(step, refusal));
@@ -180,10 +180,10 @@ public class EpcisStepRecorder {
             return Attempt.refused(
                     group.stream().map(EpcisStepRecorder::notAllowed).toList());
         }
-        if (EventActs.isRecordedAlone(first.kind())) {
+        if (EventActMapping.isRecordedAlone(first.kind())) {
             return attempt(group, recordAlone(first), waiting -> Map.of(first.place(), waiting.findings()));
         }
-        CheckedSteps checked = JoinedReleases.check(steps(group), movementService::check);
+        CheckedSteps checked = ReleaseEventJoiner.check(steps(group), movementService::check);
         return checked.refused().isEmpty()
                 ? attempt(
                         group,
@@ -222,10 +222,10 @@ public class EpcisStepRecorder {
         return warnings;
     }
 
-    private List<EventHold> refused(List<EventStep> steps, CheckedSteps checked) {
+    private List<EventHoldReason> refused(List<EventStep> steps, CheckedSteps checked) {
         Map<Integer, CheckedSteps.RefusedStep> refused = checked.refusals();
         return steps.stream()
-                .filter(step -> !EventActs.isRecordedAlone(step.kind()))
+                .filter(step -> !EventActMapping.isRecordedAlone(step.kind()))
                 .flatMap(step -> Stream.ofNullable(refused.get(step.place())).map(why -> hold(step, why.refusal())))
                 .toList();
     }
@@ -236,15 +236,15 @@ public class EpcisStepRecorder {
 
     private MovementCommand correction(EventStep step) {
         if (step.other().startsWith(EventStep.TO_LOT)) {
-            return new NameLot(
-                    new Selection.Found(List.copyOf(items(List.of(step)).values()), List.of()),
+            return new NameLotCommand(
+                    new GoodsSelection.Found(List.copyOf(items(List.of(step)).values()), List.of()),
                     step.other().substring(EventStep.TO_LOT.length()),
                     step.days());
         } else if (!step.other().isEmpty() && !step.other().startsWith(EventStep.AMONG)) {
             return new CorrectRecord(Long.parseLong(step.other()), step.where());
         }
         return new CorrectGoods(
-                new Selection.Found(List.copyOf(items(List.of(step)).values()), step.units()),
+                new GoodsSelection.Found(List.copyOf(items(List.of(step)).values()), step.units()),
                 Stream.of(step.other().split(" ", -1))
                         .skip(1)
                         .map(Long::valueOf)
@@ -274,7 +274,7 @@ public class EpcisStepRecorder {
             parts.forEach(some -> steps.add(new Step(
                     event.place(),
                     event.action(),
-                    new Selection.Found(some, event.units()),
+                    new GoodsSelection.Found(some, event.units()),
                     event.where(),
                     at,
                     event.values())));

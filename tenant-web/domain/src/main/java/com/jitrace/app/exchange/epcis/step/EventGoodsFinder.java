@@ -6,7 +6,7 @@ import com.jitrace.app.goods.code.CodeRevealService;
 import com.jitrace.app.goods.code.CodeRevealService.CodePurpose;
 import com.jitrace.app.goods.code.CodeRevealService.RevealedCodes;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.VisibleCodeReader;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -50,7 +50,8 @@ class EventGoodsFinder {
         this.unitRepository = unitRepository;
     }
 
-    DocumentGoods of(OrganisationId self, DocumentOutline outline, BrandSerials serials, StepPlan plan) {
+    DocumentEpcResolver of(
+            OrganisationId self, EpcisDocumentOutline outline, BrandSerialSchemes serials, EpcisStepPlan plan) {
         Map<String, Code> codes = new HashMap<>();
         outline.epcs.forEach(epc -> Code.read(Epc.part(epc, "21")).ifPresent(code -> codes.put(epc, code)));
         Map<String, IssuedItem> items = located(self, codes);
@@ -65,7 +66,7 @@ class EventGoodsFinder {
                                 .toList())));
         List<String> numbers = outline.epcs.stream()
                 .filter(epc -> !items.containsKey(epc))
-                .map(DocumentGoods::label)
+                .map(DocumentEpcResolver::label)
                 .filter(label -> !label.isEmpty())
                 .toList();
         // a label is copied to its receiver before the shipment is final
@@ -79,8 +80,12 @@ class EventGoodsFinder {
                     .collect(Collectors.toSet());
         });
         Map<String, Optional<RevealedCodes>> opened = new HashMap<>();
-        return new DocumentGoods(
-                items, outline.parents, packed, new DocumentUnits(unit -> contents(self, unit, plan, opened)), serials);
+        return new DocumentEpcResolver(
+                items,
+                outline.parents,
+                packed,
+                new DocumentPackingTracker(unit -> contents(self, unit, plan, opened)),
+                serials);
     }
 
     private Map<String, IssuedItem> located(OrganisationId self, Map<String, Code> codes) {
@@ -92,17 +97,17 @@ class EventGoodsFinder {
         return items;
     }
 
-    private DocumentUnits.Contents contents(
-            OrganisationId self, String name, StepPlan plan, Map<String, Optional<RevealedCodes>> opened) {
-        DocumentUnits.Contents contents = DocumentUnits.Contents.none();
+    private DocumentPackingTracker.Contents contents(
+            OrganisationId self, String name, EpcisStepPlan plan, Map<String, Optional<RevealedCodes>> opened) {
+        DocumentPackingTracker.Contents contents = DocumentPackingTracker.Contents.none();
         databases
                 .readOnly(self, () -> unitLabelRepository.unit(name).map(id -> epcisStepQueries.findUnit(id)))
                 .ifPresent(unit -> {
                     plan.countLoaded(unit.items().stream()
-                            .mapToInt(Pieces.Stretch::count)
+                            .mapToInt(ItemSet.Stretch::count)
                             .sum());
                     contents.units().addAll(unit.units());
-                    for (Pieces.Stretch some : unit.items()) {
+                    for (ItemSet.Stretch some : unit.items()) {
                         opened.computeIfAbsent(
                                         some.ref(),
                                         ref -> codeRevealService.open(

@@ -21,7 +21,7 @@ record EventMapping(int place, EpcisEvent event, MappingContext context, Optiona
             "TransformationEvent", "decommissioning", "void_shipping", "shipping", "receiving", "recalled", "stolen");
 
     void map() {
-        Optional<Act> kind = EventActs.of(event);
+        Optional<Act> kind = EventActMapping.of(event);
         List<String> epcs = event.epcs(EpcisEvent.EPC_FIELDS);
         Optional<String> invented = epcs.stream()
                 .filter(epc -> goods().isUnknownSerial(epc) && isOurProduct(epc) && !goods().isAwaitedSerial(epc))
@@ -35,7 +35,8 @@ record EventMapping(int place, EpcisEvent event, MappingContext context, Optiona
             mapAs(kind.get(), "");
         } else if (Stream.of("type", "bizStep", "disposition").map(event::word).anyMatch(EXPECTED_TO_MOVE::contains)
                 && epcs.stream()
-                        .anyMatch(epc -> isOurProduct(epc) || goods().packed.contains(DocumentGoods.label(epc)))) {
+                        .anyMatch(
+                                epc -> isOurProduct(epc) || goods().packed.contains(DocumentEpcResolver.label(epc)))) {
             warn("epcis.only-noted", "This kind of event is only noted and moves nothing. Do the step in the console.");
         } else {
             note(NoMovementReason.NO_STEP);
@@ -52,20 +53,21 @@ record EventMapping(int place, EpcisEvent event, MappingContext context, Optiona
                         "Quantities are only noted. Name items by their serials or SSCCs to move them.");
             }
             map(kind, undone);
-        } catch (StepPlan.TooManyItems e) {
+        } catch (EpcisStepPlan.TooManyItems e) {
             refuse(
                     "epcis.too-many-items",
-                    "A document moves items at most " + StepPlan.ITEM_STEPS_MAX
+                    "A document moves items at most " + EpcisStepPlan.ITEM_STEPS_MAX
                             + " times. Send this event in another one.");
         }
     }
 
     private void map(Act kind, String undone) {
         String parent = parent();
-        EventGoods found = new EventGoods(goods(), kind, epcs(kind, parent));
-        DocumentUnits.Contents named = kind == Act.UNPACK && found.named.units().contains(parent)
-                ? goods().units.contents(parent)
-                : found.named;
+        EventEpcSorter found = new EventEpcSorter(goods(), kind, epcs(kind, parent));
+        DocumentPackingTracker.Contents named =
+                kind == Act.UNPACK && found.named.units().contains(parent)
+                        ? goods().units.contents(parent)
+                        : found.named;
         Set<IssuedItem> items = goods().units.within(named).items();
         if (items.isEmpty() && found.missing().isEmpty()) {
             withoutGoods(kind, parent, found);
@@ -81,7 +83,7 @@ record EventMapping(int place, EpcisEvent event, MappingContext context, Optiona
             if (!found.unknown.isEmpty()) {
                 await(kind, parent, found);
             }
-            new StepBuilder(this, named, items).add(kind, kind == Act.CORRECT ? undone : parent);
+            new EpcisStepBuilder(this, named, items).add(kind, kind == Act.CORRECT ? undone : parent);
         }
     }
 
@@ -90,7 +92,7 @@ record EventMapping(int place, EpcisEvent event, MappingContext context, Optiona
         String epc = event.word("parentID");
         Optional<IssuedItem> item = goods().item(epc);
         if (event.isAggregation()) {
-            return item.isPresent() ? "" : DocumentGoods.label(epc);
+            return item.isPresent() ? "" : DocumentEpcResolver.label(epc);
         }
         return item.map(one -> one.code().value()).orElse("");
     }
@@ -113,7 +115,7 @@ record EventMapping(int place, EpcisEvent event, MappingContext context, Optiona
                 : named;
     }
 
-    private void withoutGoods(Act kind, String parent, EventGoods found) {
+    private void withoutGoods(Act kind, String parent, EventEpcSorter found) {
         if (goods().item(event.word("parentID")).isPresent()) {
             warn("epcis.only-noted", "It names no children that were issued here, so it moves nothing.");
         } else if (!found.hasIdleUnits) {
@@ -132,7 +134,7 @@ record EventMapping(int place, EpcisEvent event, MappingContext context, Optiona
         }
     }
 
-    private void await(Act kind, String parent, EventGoods found) {
+    private void await(Act kind, String parent, EventEpcSorter found) {
         String epc = found.missing().getFirst();
         EventFault refusal = kind == Act.RELEASE ? goods().notAdopted.get(Epc.part(epc, "01")) : null;
         if (refusal != null) {
@@ -154,14 +156,14 @@ record EventMapping(int place, EpcisEvent event, MappingContext context, Optiona
                         "The goods of " + epc
                                 + " are not known yet. Their product, their packing or their shipment to you is missing.");
         context.plan()
-                .hold(new EventHold(
+                .hold(new EventHoldReason(
                         why,
-                        expected ? EventHold.Cause.EARLIER_EVENT : EventHold.Cause.UNKNOWN_GOODS,
+                        expected ? EventHoldReason.Cause.EARLIER_EVENT : EventHoldReason.Cause.UNKNOWN_GOODS,
                         unfilled,
                         found.canMove() ? found.unknown : List.of()));
     }
 
-    private DocumentGoods goods() {
+    private DocumentEpcResolver goods() {
         return context.goods();
     }
 
@@ -178,9 +180,9 @@ record EventMapping(int place, EpcisEvent event, MappingContext context, Optiona
 
     void refuse(String code, String detail) {
         context.plan()
-                .hold(new EventHold(
+                .hold(new EventHoldReason(
                         new EventFault(place, code, detail),
-                        isLenient() ? EventHold.Cause.PERSON : EventHold.Cause.REFUSED));
+                        isLenient() ? EventHoldReason.Cause.PERSON : EventHoldReason.Cause.REFUSED));
     }
 
     void warn(String code, String detail) {

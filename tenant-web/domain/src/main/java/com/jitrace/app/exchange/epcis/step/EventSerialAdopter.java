@@ -4,7 +4,7 @@ import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.exchange.epcis.format.EventFault;
 import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
 import com.jitrace.app.goods.adoption.SerialAdoptionService;
-import com.jitrace.app.goods.adoption.SerialForm;
+import com.jitrace.app.goods.adoption.SerialListOptions;
 import com.jitrace.app.goods.adoption.SerialPermit;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.movement.MovementRoles;
@@ -51,7 +51,7 @@ class EventSerialAdopter {
         this.movementRoles = movementRoles;
     }
 
-    void adopt(Map<Integer, ValidatedEvent> events, DocumentOutline outline, MappingContext context) {
+    void adopt(Map<Integer, ValidatedEvent> events, EpcisDocumentOutline outline, MappingContext context) {
         Set<String> unknown = new LinkedHashSet<>();
         outline.commissioned.forEach((place, epcs) -> {
             List<String> some =
@@ -86,7 +86,7 @@ class EventSerialAdopter {
             return Optional.of(
                     new EventFault(0, "epcis.not-allowed", "Your account may not record the step 'release'."));
         }
-        SaveResult outcome = serialAdoptionService.adopt(gtin, new SerialForm(true, !permit.guessable()), epcs);
+        SaveResult outcome = serialAdoptionService.adopt(gtin, new SerialListOptions(true, !permit.guessable()), epcs);
         if (outcome instanceof SaveResult.NotStored not
                 && not.faults().getFirst().code().equals(SerialAdoptionService.NOT_RANDOM)) {
             context.plan()
@@ -95,7 +95,7 @@ class EventSerialAdopter {
                             0,
                             SerialAdoptionService.NOT_RANDOM,
                             "The serials of " + gtin + " do not look random, so they count as guessable."));
-            outcome = serialAdoptionService.adopt(gtin, new SerialForm(true, false), epcs);
+            outcome = serialAdoptionService.adopt(gtin, new SerialListOptions(true, false), epcs);
         }
         return switch (outcome) {
             case SaveResult.Stored stored -> {

@@ -2,15 +2,15 @@ package com.jitrace.app.exchange.epcis.step;
 
 import com.jitrace.app.exchange.epcis.format.EventFault;
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.json.JsonFactory;
+import com.jitrace.app.text.DateTimeInput;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.text.WrittenTime;
 import com.jitrace.chain.entry.Act;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
@@ -96,10 +96,10 @@ public record EventStep(
                 json.getBoolean("forPartner", false));
     }
 
-    LotDays days() {
-        return new LotDays(
+    LotDates days() {
+        return new LotDates(
                 Optional.empty(),
-                WrittenTime.meanings(expires).stream().map(WrittenTime::day).findFirst(),
+                DateTimeInput.meanings(expires).stream().map(DateTimeInput::day).findFirst(),
                 Optional.empty());
     }
 
@@ -129,7 +129,7 @@ public record EventStep(
         return Stream.concat(codes.stream(), units.stream()).toList();
     }
 
-    EventFault fault(Refusal refusal) {
+    EventFault fault(MovementRefusal refusal) {
         String subject = refusal.subject().isEmpty() || refusal.blocked().isPresent() ? "" : refusal.subject() + ": ";
         return new EventFault(place, refusal.publicCode(), subject + refusal.sentence(Texts.in(Language.ENGLISH)));
     }

@@ -6,16 +6,16 @@ import com.jitrace.app.exchange.epcis.format.EventFault;
 import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.despatch.DespatchQueries;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.transport.AddedWaypoints;
 import com.jitrace.app.goods.transport.ReportedPosition;
 import com.jitrace.app.goods.transport.Waypoint;
 import com.jitrace.app.goods.transport.WaypointService;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Turns the events of goods on their way that have {@linkplain EventPositions positions} into waypoints. Taking the same events again adds nothing. */
+/** Turns the events of goods on their way that have {@linkplain EventPositionReader positions} into waypoints. Taking the same events again adds nothing. */
 @ApplicationScoped
 class EventWaypointRecorder {
     private static final Set<String> STEPS =
@@ -64,7 +64,7 @@ class EventWaypointRecorder {
                                 .limit(EPCS_MAX)
                                 .toList(),
                         event.texts("bizTransactionList/bizTransaction"));
-                for (ReportedPosition position : EventPositions.of(event)) {
+                for (ReportedPosition position : EventPositionReader.of(event)) {
                     position.unreadable()
                             .ifPresentOrElse(
                                     why -> remarks.add(warning(place, why)),
@@ -85,7 +85,7 @@ class EventWaypointRecorder {
                 : List.of();
         return IntStream.range(0, placed.size())
                 .mapToObj(index -> {
-                    List<Sentence> refusals = results.stream()
+                    List<LocalisableMessage> refusals = results.stream()
                             .flatMap(one -> Stream.ofNullable(one.refused().get(index)))
                             .toList();
                     int place = placed.get(index).place();
@@ -93,7 +93,9 @@ class EventWaypointRecorder {
                             ? NoMovementReason.WAYPOINT.of(place)
                             : warning(
                                     place,
-                                    refusals.isEmpty() ? Sentence.of("waypoint.no-transport") : refusals.getFirst());
+                                    refusals.isEmpty()
+                                            ? LocalisableMessage.of("waypoint.no-transport")
+                                            : refusals.getFirst());
                 })
                 .toList();
     }
@@ -105,26 +107,26 @@ class EventWaypointRecorder {
                         .map(uri -> uri.substring(Math.max(uri.lastIndexOf(':'), uri.lastIndexOf('/')) + 1)),
                 named.epcs().stream()
                         .flatMap(epc -> Stream.of("00", "401", "402").map(key -> Epc.part(epc, key))));
-        List<Pieces.Stretch> items =
+        List<ItemSet.Stretch> items =
                 codeLookup
                         .locate(codeLookup
                                 .read(unitOfWork.user().organisation(), named.epcs())
                                 .values())
                         .values()
                         .stream()
-                        .map(item -> new Pieces.Stretch(item.ref(), new Run.Span(item.index(), item.index())))
+                        .map(item -> new ItemSet.Stretch(item.ref(), new ItemStateRun.Span(item.index(), item.index())))
                         .toList();
         return new WaypointService.NamedLoad(
                 filled(numbers),
-                Pieces.of(items),
-                filled(named.epcs().stream().map(DocumentGoods::label).map(AsciiColumn::searchValue)));
+                ItemSet.of(items),
+                filled(named.epcs().stream().map(DocumentEpcResolver::label).map(AsciiColumn::searchValue)));
     }
 
     private static Set<String> filled(Stream<String> texts) {
         return texts.filter(text -> !text.isBlank()).collect(Collectors.toSet());
     }
 
-    private static EventFault warning(int place, Sentence why) {
+    private static EventFault warning(int place, LocalisableMessage why) {
         return new EventFault(
                 place,
                 why.key(),

@@ -24,9 +24,9 @@ import java.util.stream.Collectors;
  */
 record MappingContext(
         OrganisationId self,
-        StepPlan plan,
-        TradeDirectory directory,
-        DocumentGoods goods,
+        EpcisStepPlan plan,
+        GtinGlnDirectory directory,
+        DocumentEpcResolver goods,
         Function<IssuedItem, ItemState> states,
         AuthorisedMakers makers,
         Set<String> outsideCustomers,

@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.epcis.step;
 
-import com.jitrace.app.goods.adoption.AdoptionQueries;
+import com.jitrace.app.goods.adoption.AdoptedBatchQueries;
 import com.jitrace.app.goods.adoption.SerialPermitRepository;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.movement.PartnerGoodsQueries;
@@ -30,7 +30,7 @@ class MappingContextFactory {
     private final PartnerGoodsQueries partnerGoods;
     private final SiteRepository siteRepository;
     private final OutsideCustomerRepository outsideCustomerRepository;
-    private final AdoptionQueries adoptionQueries;
+    private final AdoptedBatchQueries adoptedBatchQueries;
     private final SerialPermitRepository serialPermitRepository;
     private final ProductRepository productRepository;
 
@@ -44,7 +44,7 @@ class MappingContextFactory {
             PartnerGoodsQueries partnerGoods,
             SiteRepository siteRepository,
             OutsideCustomerRepository outsideCustomerRepository,
-            AdoptionQueries adoptionQueries,
+            AdoptedBatchQueries adoptedBatchQueries,
             SerialPermitRepository serialPermitRepository,
             ProductRepository productRepository) {
         this.partnerGoods = partnerGoods;
@@ -55,16 +55,16 @@ class MappingContextFactory {
         this.readModelQueries = readModelQueries;
         this.siteRepository = siteRepository;
         this.outsideCustomerRepository = outsideCustomerRepository;
-        this.adoptionQueries = adoptionQueries;
+        this.adoptedBatchQueries = adoptedBatchQueries;
         this.serialPermitRepository = serialPermitRepository;
         this.productRepository = productRepository;
     }
 
-    MappingContext open(OrganisationId self, StepPlan plan, DocumentOutline outline, long now) {
-        TradeDirectory directory = new TradeDirectory(
+    MappingContext open(OrganisationId self, EpcisStepPlan plan, EpcisDocumentOutline outline, long now) {
+        GtinGlnDirectory directory = new GtinGlnDirectory(
                 siteRepository, productRepository, databases, organisationDirectory, partnerLookup, self);
-        BrandSerials serials = BrandSerials.read(
-                adoptionQueries,
+        BrandSerialSchemes serials = BrandSerialSchemes.read(
+                adoptedBatchQueries,
                 serialPermitRepository,
                 databases,
                 directory.brands().stream()

@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.epcis.store;
 
-import com.jitrace.app.exchange.epcis.format.DocumentWriter;
+import com.jitrace.app.exchange.epcis.format.EpcisDocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -29,18 +29,18 @@ public class EpcisEventRepository {
     public record NewEvent(ValidatedEvent kept, long leaf) {}
 
     public record Row(long id, ValidatedEvent kept, long recordTime, long leaf) {
-        public DocumentWriter.Dated dated() {
-            return new DocumentWriter.Dated(kept, recordTime);
+        public EpcisDocumentWriter.Dated dated() {
+            return new EpcisDocumentWriter.Dated(kept, recordTime);
         }
     }
 
     private final Session session;
-    private final LongRowRepository longRowRepository;
+    private final LargeRowInsertRepository largeRowInsertRepository;
 
     @Inject
-    EpcisEventRepository(Session session, LongRowRepository longRowRepository) {
+    EpcisEventRepository(Session session, LargeRowInsertRepository largeRowInsertRepository) {
         this.session = session;
-        this.longRowRepository = longRowRepository;
+        this.largeRowInsertRepository = largeRowInsertRepository;
     }
 
     public static ValidatedEvent kept(ResultSet row) throws SQLException {
@@ -82,9 +82,9 @@ public class EpcisEventRepository {
                     time,
                     one.leaf(),
                     kept.text().length()));
-            IndexedField.terms(event).forEach(term -> terms.add(List.of(term, id)));
+            EpcisIndexedField.terms(event).forEach(term -> terms.add(List.of(term, id)));
         }
-        longRowRepository.insert(
+        largeRowInsertRepository.insert(
                 "INSERT INTO epcis_event (" + KEPT_COLUMNS
                         + ", id, event_key, event_time, record_time, leaf_index, characters)",
                 rows);
@@ -108,7 +108,9 @@ public class EpcisEventRepository {
 
     /** Whether any event declares an error. */
     public boolean hasDeclarations() {
-        return Sql.of("SELECT EXISTS (SELECT 1 FROM epcis_term WHERE term LIKE ?)", IndexedField.DECLARATION.term("%"))
+        return Sql.of(
+                                "SELECT EXISTS (SELECT 1 FROM epcis_term WHERE term LIKE ?)",
+                                EpcisIndexedField.DECLARATION.term("%"))
                         .number(session)
                 == 1;
     }
@@ -119,8 +121,8 @@ public class EpcisEventRepository {
                         "SELECT " + KEPT_COLUMNS + " FROM epcis_term w JOIN epcis_event e ON e.id = w.event"
                                 + " JOIN epcis_term s ON s.term = ? AND s.event = w.event"
                                 + " WHERE w.term LIKE ? AND e.record_time >= ? ORDER BY e.id DESC LIMIT ?",
-                        IndexedField.STEP.term(bizStep),
-                        IndexedField.DECLARATION.term("%"),
+                        EpcisIndexedField.STEP.term(bizStep),
+                        EpcisIndexedField.DECLARATION.term("%"),
                         since,
                         max)
                 .list(session, EpcisEventRepository::kept);

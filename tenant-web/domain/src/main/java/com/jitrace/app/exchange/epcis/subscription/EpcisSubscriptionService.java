@@ -1,16 +1,16 @@
 package com.jitrace.app.exchange.epcis.subscription;
 
 import com.jitrace.app.exchange.epcis.format.EpcisException;
+import com.jitrace.app.exchange.epcis.query.EpcisNamedQueryRepository;
 import com.jitrace.app.exchange.epcis.query.EpcisQueryService;
 import com.jitrace.app.exchange.epcis.query.EventQuery;
-import com.jitrace.app.exchange.epcis.query.NamedQueryRepository;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
-import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -35,7 +35,7 @@ public class EpcisSubscriptionService {
     private final SubscriptionEndpoints endpoints;
     private final GrantorQueries grantorQueries;
     private final EpcisEventRepository epcisEventRepository;
-    private final NamedQueryRepository namedQueryRepository;
+    private final EpcisNamedQueryRepository epcisNamedQueryRepository;
     private final EpcisSubscriptionRepository epcisSubscriptionRepository;
 
     @Inject
@@ -46,10 +46,10 @@ public class EpcisSubscriptionService {
             SubscriptionEndpoints endpoints,
             GrantorQueries grantorQueries,
             EpcisEventRepository epcisEventRepository,
-            NamedQueryRepository namedQueryRepository,
+            EpcisNamedQueryRepository epcisNamedQueryRepository,
             EpcisSubscriptionRepository epcisSubscriptionRepository) {
         this.epcisSubscriptionRepository = epcisSubscriptionRepository;
-        this.namedQueryRepository = namedQueryRepository;
+        this.epcisNamedQueryRepository = epcisNamedQueryRepository;
         this.unitOfWork = unitOfWork;
         this.teamService = teamService;
         this.epcisQueryService = epcisQueryService;
@@ -60,7 +60,7 @@ public class EpcisSubscriptionService {
 
     /** Only this answer has the {@code secret} of the webhook. */
     public JsonObject subscribe(String query, JsonObject request) {
-        SignedIn who = teamService.leader();
+        SignedInUser who = teamService.leader();
         RequestOrigin.requireRecentFactor();
         long now = unitOfWork.now();
         Optional<JsonObject> schedule =
@@ -68,20 +68,21 @@ public class EpcisSubscriptionService {
         boolean streams = request.getBoolean("stream", false);
         String token = request.getString("signatureToken", "");
         if (streams == schedule.isPresent() || token.length() > TOKEN_CHARACTERS_MAX) {
-            throw QuerySchedule.wrong("Give either a schedule or stream: true, and a signatureToken of at most "
+            throw SubscriptionSchedule.wrong("Give either a schedule or stream: true, and a signatureToken of at most "
                     + TOKEN_CHARACTERS_MAX + " characters.");
         }
-        long due = schedule.map(times -> new QuerySchedule(times).next(now)).orElse(0L);
+        long due =
+                schedule.map(times -> new SubscriptionSchedule(times).next(now)).orElse(0L);
         String initial = request.getString("initialRecordTime", "");
         long from = initial.isEmpty() ? Long.MAX_VALUE : EventQuery.time(initial);
         String url = request.getString("dest", "");
         endpoints.check(url);
         epcisQueryService.requireCurrent();
-        Grantor grantor = grantorQueries.required(who);
+        AccessGrantor grantor = grantorQueries.required(who);
         return unitOfWork.inTransaction(() -> {
             requireQuery(query);
             if (epcisSubscriptionRepository.count() >= SUBSCRIPTIONS_MAX) {
-                throw QuerySchedule.wrong("You have " + SUBSCRIPTIONS_MAX + " subscriptions. Delete one first.");
+                throw SubscriptionSchedule.wrong("You have " + SUBSCRIPTIONS_MAX + " subscriptions. Delete one first.");
             }
             SubscriptionEndpoints.Endpoint endpoint = endpoints.open(who.organisation(), grantor, query, url, token);
             JsonObjectBuilder described = JsonFactory.object()
@@ -103,7 +104,7 @@ public class EpcisSubscriptionService {
 
     /** The lock keeps the query from being deleted meanwhile. */
     private void requireQuery(String query) {
-        if (!namedQueryRepository.lock(query)) {
+        if (!epcisNamedQueryRepository.lock(query)) {
             throw EpcisException.notFound("query");
         }
     }

@@ -1,9 +1,9 @@
 package com.jitrace.app.exchange.epcis.subscription;
 
-import com.jitrace.app.exchange.webhook.NewMessage;
+import com.jitrace.app.exchange.webhook.NewWebhookMessage;
 import com.jitrace.app.exchange.webhook.WebhookMessageQueue;
 import com.jitrace.app.exchange.webhook.WebhookRepository;
-import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.outbound.OutboundGuard;
@@ -49,12 +49,13 @@ class SubscriptionEndpoints {
 
     void check(String url) {
         guard.refusal(url).ifPresent(reason -> {
-            throw QuerySchedule.wrong("dest: " + Texts.in(Language.ENGLISH).say(reason.textKey()));
+            throw SubscriptionSchedule.wrong(
+                    "dest: " + Texts.in(Language.ENGLISH).say(reason.textKey()));
         });
     }
 
     /** @param token for GS1's signature; "" takes the webhook's secret */
-    Endpoint open(OrganisationId organisation, Grantor grantor, String query, String url, String token) {
+    Endpoint open(OrganisationId organisation, AccessGrantor grantor, String query, String url, String token) {
         WebhookMessageQueue.Opened opened = webhookMessageQueue.open(grantor, "EPCIS " + query, url);
         return new Endpoint(
                 opened.id(),
@@ -77,7 +78,7 @@ class SubscriptionEndpoints {
         return webhookMessageQueue.pending(id) < PENDING_MESSAGES_MAX
                 && webhookMessageQueue.add(
                         id,
-                        new NewMessage(
+                        new NewWebhookMessage(
                                 "epcis.results",
                                 key,
                                 document,

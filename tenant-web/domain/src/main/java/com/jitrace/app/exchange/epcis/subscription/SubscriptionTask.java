@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.epcis.subscription;
 
-import com.jitrace.app.exchange.epcis.format.DocumentWriter;
+import com.jitrace.app.exchange.epcis.format.EpcisDocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisSyntax;
 import com.jitrace.app.exchange.epcis.query.EventQuery;
 import com.jitrace.app.exchange.epcis.query.NewEventFinder;
@@ -55,7 +55,7 @@ class SubscriptionTask implements EpcisTask {
         long now = unitOfWork.now();
         long from = EventQuery.time(due.definition().getString("initialRecordTime"));
         boolean beginsLater = from > EventQuery.time(due.definition().getString("createdAt"));
-        List<DocumentWriter.Dated> events = found.events().stream()
+        List<EpcisDocumentWriter.Dated> events = found.events().stream()
                 .filter(one -> !beginsLater || one.recordTime() >= from)
                 .toList();
         boolean silent =
@@ -65,9 +65,9 @@ class SubscriptionTask implements EpcisTask {
                         organisation,
                         due.id(),
                         due.cursor() + "-" + found.cursor() + "-" + due.at() + "-" + now,
-                        new DocumentWriter(EpcisSyntax.JSON, false, now).results(due.name(), due.id(), events));
+                        new EpcisDocumentWriter(EpcisSyntax.JSON, false, now).results(due.name(), due.id(), events));
         long next = found.complete() && due.definition().get("schedule") instanceof JsonObject schedule
-                ? new QuerySchedule(schedule).next(now)
+                ? new SubscriptionSchedule(schedule).next(now)
                 : due.at();
         epcisSubscriptionRepository.setProgress(
                 due.id(), served ? found.cursor() : due.cursor(), served ? next : now + PAUSE.toMillis());

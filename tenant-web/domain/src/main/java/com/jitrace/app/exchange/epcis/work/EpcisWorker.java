@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.epcis.work;
 
 import com.jitrace.app.organisation.background.BackgroundWork;
-import com.jitrace.app.organisation.background.NextTurn;
+import com.jitrace.app.organisation.background.NextWorkTurn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.background.WorkTurn;
@@ -59,18 +59,18 @@ class EpcisWorker implements BackgroundWork, ScheduledTask {
 
     /** After a failure and during a standstill, the chore brings the organisation back. */
     @Override
-    public NextTurn takeTurn(WorkTurn turn) {
+    public NextWorkTurn takeTurn(WorkTurn turn) {
         boolean opened = requests.activate();
         try {
             List<EpcisTask.Progress> progress =
                     tasks.stream().map(task -> advance(task, turn)).toList();
             if (progress.contains(EpcisTask.Progress.ADVANCED)) {
-                return NextTurn.AT_ONCE;
+                return NextWorkTurn.AT_ONCE;
             }
             return progress.contains(EpcisTask.Progress.WAITS_FOR_CHAIN)
                             && chain.standstill().isEmpty()
-                    ? NextTurn.after(CHAIN_POLL)
-                    : NextTurn.WHEN_WOKEN;
+                    ? NextWorkTurn.after(CHAIN_POLL)
+                    : NextWorkTurn.WHEN_WOKEN;
         } finally {
             if (opened) {
                 requests.deactivate();

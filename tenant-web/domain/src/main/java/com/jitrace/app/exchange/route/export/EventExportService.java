@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.route.export;
 
-import com.jitrace.app.exchange.epcis.format.DocumentWriter;
+import com.jitrace.app.exchange.epcis.format.EpcisDocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisSyntax;
 import com.jitrace.app.exchange.epcis.query.NewEventFinder;
 import com.jitrace.app.organisation.account.Allowed;
@@ -31,7 +31,7 @@ public class EventExportService {
         if (found.events().isEmpty()) {
             return Optional.empty();
         }
-        String document = new DocumentWriter(
+        String document = new EpcisDocumentWriter(
                         format.equals("xml") ? EpcisSyntax.XML : EpcisSyntax.JSON, false, unitOfWork.now())
                 .document(found.events());
         return Optional.of(new OutgoingFile.Next(

@@ -32,7 +32,7 @@ public class OutgoingFileSender {
     public record ExportProgress(long files, String cursor) {}
 
     private final UnitOfWork unitOfWork;
-    private final TableFileQueries tableFileQueries;
+    private final RouteTableExportQueries routeTableExportQueries;
     private final EventExportService eventExportService;
     private final RouteFolderOpener routeFolderOpener;
     private final RouteReceiptService routeReceiptService;
@@ -42,14 +42,14 @@ public class OutgoingFileSender {
     @Inject
     OutgoingFileSender(
             UnitOfWork unitOfWork,
-            TableFileQueries tableFileQueries,
+            RouteTableExportQueries routeTableExportQueries,
             EventExportService eventExportService,
             RouteFolderOpener routeFolderOpener,
             RouteReceiptService routeReceiptService,
             RouteRepository routeRepository,
             RouteFileRepository routeFileRepository) {
         this.unitOfWork = unitOfWork;
-        this.tableFileQueries = tableFileQueries;
+        this.routeTableExportQueries = routeTableExportQueries;
         this.eventExportService = eventExportService;
         this.routeFolderOpener = routeFolderOpener;
         this.routeReceiptService = routeReceiptService;
@@ -106,8 +106,8 @@ public class OutgoingFileSender {
         String format = route.setting("format");
         if (kind.work() == RouteKind.Work.TABLES_OUT) {
             return route.setting("table").equals("stock")
-                    ? tableFileQueries.stock(cursor, format)
-                    : tableFileQueries.movements(cursor, format);
+                    ? routeTableExportQueries.stock(cursor, format)
+                    : routeTableExportQueries.movements(cursor, format);
         }
         return eventExportService.after(cursor, format);
     }

@@ -3,13 +3,13 @@ package com.jitrace.app.exchange.route.goods;
 import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.selection.VisibleCodeReader;
 import com.jitrace.app.goods.unit.Sscc;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public class LabelLookup {
     private static final int SERIAL_CHARACTERS_MIN = 10;
 
-    public record FoundLabel(String text, Selection.Found named, OrganisationId brand, int items) {}
+    public record FoundLabel(String text, GoodsSelection.Found named, OrganisationId brand, int items) {}
 
     /** @param found each item and unit once */
     public record FoundLabels(List<FoundLabel> found, List<RouteFault> faults) {
@@ -69,8 +69,8 @@ public class LabelLookup {
     /** Whether it is a label of this platform, perhaps with a character too few or too many, rather than an ordinary lot number. */
     public static boolean isMeant(String text) {
         return Sscc.isMeant(text)
-                || LabelText.hasSeveral(text)
-                || LabelText.of(text).serial().matches("[0-9A-Za-z]{19,21}");
+                || ScannedLabelText.hasSeveral(text)
+                || ScannedLabelText.of(text).serial().matches("[0-9A-Za-z]{19,21}");
     }
 
     /** Those that are adopted serials or the SGTINs of cases. A short serial without its GTIN does not count, because it may be a lot number. */
@@ -89,7 +89,7 @@ public class LabelLookup {
         Map<String, Code> read = visibleCodeReader.read(self, texts);
         Map<Code, IssuedItem> items = visibleCodeReader.locate(self, read.values());
         // a unit that is not found gets its fault below
-        Map<String, BrandShare> units = resolver.units(
+        Map<String, SelectionBrandShare> units = resolver.units(
                 self,
                 texts.stream()
                         .filter(text -> !items.containsKey(read.get(text)))
@@ -97,7 +97,7 @@ public class LabelLookup {
                         .distinct()
                         .toList(),
                 refusal -> {});
-        Map<Selection.Found, FoundLabel> found = new LinkedHashMap<>();
+        Map<GoodsSelection.Found, FoundLabel> found = new LinkedHashMap<>();
         List<RouteFault> faults = new ArrayList<>();
         for (String text : texts) {
             item(text, items.get(read.get(text)))
@@ -111,14 +111,15 @@ public class LabelLookup {
     }
 
     private static Optional<FoundLabel> item(String text, @Nullable IssuedItem found) {
-        return Optional.ofNullable(found).map(item -> new FoundLabel(text, Selection.Found.of(item), item.brand(), 1));
+        return Optional.ofNullable(found)
+                .map(item -> new FoundLabel(text, GoodsSelection.Found.of(item), item.brand(), 1));
     }
 
-    private static Optional<FoundLabel> unit(String text, Map<String, BrandShare> units) {
+    private static Optional<FoundLabel> unit(String text, Map<String, SelectionBrandShare> units) {
         String sscc = UnitLabelRepository.numberIn(text).orElse("");
         return Optional.ofNullable(units.get(sscc))
                 .map(unit -> new FoundLabel(
-                        text, Selection.Found.ofUnit(sscc), unit.party().tenant(), unit.count()));
+                        text, GoodsSelection.Found.ofUnit(sscc), unit.party().tenant(), unit.count()));
     }
 
     /** Call it outside transactions. */
@@ -137,7 +138,7 @@ public class LabelLookup {
                 .toList();
     }
 
-    private RouteFault fault(String text, Refusal refusal) {
+    private RouteFault fault(String text, MovementRefusal refusal) {
         Function<Texts, String> sentence = texts -> refusal.blocked()
                 .map(goods -> refusal.sentence(
                         texts, text, 1, goodsNameQueries.parties().getOrDefault(goods.other(), goods.other())))

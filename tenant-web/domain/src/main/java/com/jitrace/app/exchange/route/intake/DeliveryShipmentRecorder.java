@@ -15,7 +15,7 @@ import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.spi.connector.TradeDocument;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -58,11 +58,11 @@ class DeliveryShipmentRecorder {
             return routeReceiptService.issue(
                     route, document, DocumentResult.of(DocumentResult.State.SKIPPED, 0, contents.leftOut()));
         }
-        if (meant.size() > Selection.Codes.CODES_MAX) {
+        if (meant.size() > GoodsSelection.Codes.CODES_MAX) {
             return routeReceiptService.issue(
                     route,
                     document,
-                    DocumentResult.failed(RouteFault.of("routes.too-many-goods", Selection.Codes.CODES_MAX)));
+                    DocumentResult.failed(RouteFault.of("routes.too-many-goods", GoodsSelection.Codes.CODES_MAX)));
         }
         LabelLookup.FoundLabels goods = labels.find(meant);
         Map<OrganisationId, String> receivers = goods.found().stream()

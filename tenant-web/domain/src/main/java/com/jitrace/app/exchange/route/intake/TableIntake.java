@@ -7,12 +7,12 @@ import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.exchange.route.RouteReceiptService;
 import com.jitrace.app.goods.fileimport.MovementImportService;
-import com.jitrace.app.insight.stock.OwnTradeQueries;
-import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.insight.stock.OrganisationWorkloadQueries;
 import com.jitrace.app.organisation.importing.FileImportService;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -25,20 +25,20 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class TableIntake {
     private final MovementImportService movementImportService;
-    private final OwnTradeQueries ownTradeQueries;
+    private final OrganisationWorkloadQueries organisationWorkloadQueries;
     private final RouteReceiptService routeReceiptService;
     private final FileImportService fileImportService;
 
     @Inject
     TableIntake(
             MovementImportService movementImportService,
-            OwnTradeQueries ownTradeQueries,
+            OrganisationWorkloadQueries organisationWorkloadQueries,
             RouteReceiptService routeReceiptService,
             FileImportService fileImportService) {
         this.fileImportService = fileImportService;
         this.routeReceiptService = routeReceiptService;
         this.movementImportService = movementImportService;
-        this.ownTradeQueries = ownTradeQueries;
+        this.organisationWorkloadQueries = organisationWorkloadQueries;
     }
 
     RouteReceipt take(Route route, RouteDocument document, byte[] file) {
@@ -46,7 +46,10 @@ class TableIntake {
                 .filter(header -> !header.isBlank())
                 .toList();
         ImportResult read = movementImportService.read(
-                route.setting("act"), file, ownTradeQueries.profile().zone(), ignored);
+                route.setting("act"),
+                file,
+                organisationWorkloadQueries.profile().zone(),
+                ignored);
         String staged =
                 read instanceof ImportResult.Preview preview ? preview.file().id() : "";
         return routeReceiptService.issue(
@@ -56,7 +59,7 @@ class TableIntake {
     }
 
     DocumentResult runAgain(Route route, String staged) {
-        return outcome(route, fileImportService.look(staged, FileCheck.Window.NONE), List.of());
+        return outcome(route, fileImportService.look(staged, ImportFileCheck.Window.NONE), List.of());
     }
 
     private DocumentResult outcome(Route route, ImportResult step, List<RouteFault> faults) {
@@ -97,7 +100,7 @@ class TableIntake {
         };
     }
 
-    private static RouteFault fault(FieldFile file, FieldFault fault) {
+    private static RouteFault fault(MappedTable file, FieldFault fault) {
         return new RouteFault(
                 fault.line(),
                 file.header(fault.field()),

@@ -12,7 +12,7 @@ import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
@@ -94,7 +94,7 @@ public class OrderPackingService {
     }
 
     /** @param region counts only for an order whose address did not tell it */
-    public Outcome pack(String id, Selection.Codes scanned, String region) {
+    public Outcome pack(String id, GoodsSelection.Codes scanned, String region) {
         Optional<ShopOrder> open = find(id).filter(order -> order.state() == ShopOrder.State.OPEN);
         if (open.isEmpty()) {
             return NotPacked.because("orders.not-open");

@@ -7,7 +7,7 @@ import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.exchange.route.RouteReceiptService;
 import com.jitrace.app.exchange.route.RouteRepository;
-import com.jitrace.app.exchange.route.SkuContent;
+import com.jitrace.app.exchange.route.SkuProductContent;
 import com.jitrace.app.exchange.route.goods.ProductLookup;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Regions;
@@ -167,7 +167,7 @@ public class ShopOrderIntake {
         String listed = route.translate("products", line.sku());
         return listed.equals(line.sku())
                 ? Stream.of(product(line.sku(), line.quantity()))
-                : SkuContent.read(listed).stream()
+                : SkuProductContent.read(listed).stream()
                         .map(content -> product(content.gtin().value(), (long) content.items() * line.quantity()));
     }
 

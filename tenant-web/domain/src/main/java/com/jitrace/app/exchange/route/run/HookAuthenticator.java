@@ -2,9 +2,9 @@ package com.jitrace.app.exchange.route.run;
 
 import com.jitrace.app.exchange.route.ConnectorCaller;
 import com.jitrace.app.exchange.route.Route;
-import com.jitrace.app.exchange.route.RoutePlace;
 import com.jitrace.app.exchange.route.RouteRepository;
 import com.jitrace.app.exchange.route.RouteSecretStore;
+import com.jitrace.app.exchange.route.RouteTransportKind;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -49,7 +49,7 @@ class HookAuthenticator {
                 .find(organisation)
                 .filter(found -> !organisationDirectory.hasEnded(organisation))
                 .flatMap(found -> databases.readOnly(organisation, () -> routeRepository.find(routeId)))
-                .filter(route -> route.place() == RoutePlace.HOOK)
+                .filter(route -> route.place() == RouteTransportKind.HOOK)
                 .map(route -> routeSecretStore.open(organisation, route))
                 .filter(route -> isProven(route, headers, body));
     }

@@ -3,9 +3,9 @@ package com.jitrace.app.exchange.route.run;
 import com.jitrace.app.exchange.route.Route;
 import com.jitrace.app.exchange.route.RouteJson;
 import com.jitrace.app.exchange.route.RouteKind;
-import com.jitrace.app.exchange.route.RoutePlace;
 import com.jitrace.app.exchange.route.RouteRepository;
 import com.jitrace.app.exchange.route.RouteRetrySchedule;
+import com.jitrace.app.exchange.route.RouteTransportKind;
 import com.jitrace.app.exchange.route.intake.FileIntake;
 import com.jitrace.app.exchange.route.transport.RouteFiles;
 import com.jitrace.app.exchange.route.transport.RouteFiles.ListedFile;
@@ -97,7 +97,7 @@ class IncomingFileCollector {
                 files.move(Tray.IN, file.name(), Tray.WORK, stamped);
                 answerInTurn(route, kind, files, stamped, file.bytes());
             }
-            if (route.place() == RoutePlace.FOLDER) {
+            if (route.place() == RouteTransportKind.FOLDER) {
                 deleteOld(files);
             }
             return open > 0 || arrived.stream().anyMatch(IncomingFileCollector::isCandidate);
@@ -157,8 +157,8 @@ class IncomingFileCollector {
     private boolean answer(Route route, RouteKind kind, RouteFiles files, String stamped) throws IOException {
         String name = STAMP.matcher(stamped).replaceFirst("");
         byte[] content = files.read(Tray.WORK, stamped, FileIntake.bytesMax(kind) + 1);
-        FileReceipt receipt =
-                new FileReceipt(name, Hash.over(content).hex(), intake.take(route, kind, name, stamped, content));
+        IncomingFileReceipt receipt = new IncomingFileReceipt(
+                name, Hash.over(content).hex(), intake.take(route, kind, name, stamped, content));
         if (receipt.isOpen()) {
             return false;
         }

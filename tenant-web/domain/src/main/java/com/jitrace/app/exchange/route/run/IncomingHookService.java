@@ -30,7 +30,7 @@ public class IncomingHookService {
 
     private final UnitOfWork unitOfWork;
     private final HookAuthenticator hookAuthenticator;
-    private final RouteContext context;
+    private final RouteKeyContext routeKeyContext;
     private final FileIntake intake;
     private final DueRouteTask dueRouteTask;
 
@@ -38,12 +38,12 @@ public class IncomingHookService {
     IncomingHookService(
             UnitOfWork unitOfWork,
             HookAuthenticator hookAuthenticator,
-            RouteContext context,
+            RouteKeyContext routeKeyContext,
             FileIntake intake,
             DueRouteTask dueRouteTask) {
         this.unitOfWork = unitOfWork;
         this.hookAuthenticator = hookAuthenticator;
-        this.context = context;
+        this.routeKeyContext = routeKeyContext;
         this.intake = intake;
         this.dueRouteTask = dueRouteTask;
     }
@@ -74,7 +74,7 @@ public class IncomingHookService {
         try {
             return route.state().paused()
                     ? new NotNow(RouteFault.of("routes.paused"))
-                    : context.run(organisation, route, kind -> take(route, kind, headers, body));
+                    : routeKeyContext.run(organisation, route, kind -> take(route, kind, headers, body));
         } catch (RouteException e) {
             return new NotNow(e.fault());
         }

@@ -2,8 +2,8 @@ package com.jitrace.app.exchange.route.run;
 
 import com.jitrace.app.exchange.route.Route;
 import com.jitrace.app.exchange.route.RouteKind;
-import com.jitrace.app.exchange.route.RoutePlace;
 import com.jitrace.app.exchange.route.RouteRetrySchedule;
+import com.jitrace.app.exchange.route.RouteTransportKind;
 import com.jitrace.app.exchange.route.export.OutgoingFileSender;
 import com.jitrace.app.exchange.route.intake.RouteReceiptSettler;
 import com.jitrace.app.exchange.route.order.BuyerLinkSender;
@@ -45,7 +45,7 @@ class RouteRunner {
         }
         boolean more = routeReceiptSettler.settle(route);
         long linksAt = kind.work() == RouteKind.Work.ORDERS ? buyerLinkSender.run(route) : ScheduledTask.NEVER;
-        boolean filesWait = (route.place() == RoutePlace.FOLDER || route.place() == RoutePlace.SFTP)
+        boolean filesWait = (route.place() == RouteTransportKind.FOLDER || route.place() == RouteTransportKind.SFTP)
                 && incomingFileCollector.collect(route, kind);
         more |= route.polls() && documentPoller.poll(route);
         long now = clock.millis();

@@ -7,7 +7,7 @@ import com.jitrace.app.exchange.route.RouteReceiptService;
 import com.jitrace.app.exchange.route.RouteRepository;
 import com.jitrace.app.exchange.route.RouteRetrySchedule;
 import com.jitrace.app.organisation.background.BackgroundWork;
-import com.jitrace.app.organisation.background.NextTurn;
+import com.jitrace.app.organisation.background.NextWorkTurn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkTurn;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -24,7 +24,7 @@ import java.util.Optional;
 class RouteWorker implements BackgroundWork {
 
     private final Databases databases;
-    private final RouteContext context;
+    private final RouteKeyContext routeKeyContext;
     private final RouteRunner routeRunner;
     private final RouteReceiptService routeReceiptService;
     private final Clock clock;
@@ -33,13 +33,13 @@ class RouteWorker implements BackgroundWork {
     @Inject
     RouteWorker(
             Databases databases,
-            RouteContext context,
+            RouteKeyContext routeKeyContext,
             RouteRunner routeRunner,
             RouteReceiptService routeReceiptService,
             Clock clock,
             RouteRepository routeRepository) {
         this.databases = databases;
-        this.context = context;
+        this.routeKeyContext = routeKeyContext;
         this.routeRunner = routeRunner;
         this.routeReceiptService = routeReceiptService;
         this.clock = clock;
@@ -52,18 +52,20 @@ class RouteWorker implements BackgroundWork {
     }
 
     @Override
-    public NextTurn takeTurn(WorkTurn turn) {
+    public NextWorkTurn takeTurn(WorkTurn turn) {
         Optional<Route> due =
                 databases.inTransaction(turn.organisation(), () -> routeRepository.takeDue(clock.millis()));
         due.ifPresent(route -> run(turn, route));
-        return NextTurn.atOnceIf(due.isPresent());
+        return NextWorkTurn.atOnceIf(due.isPresent());
     }
 
     private void run(WorkTurn turn, Route route) {
         OrganisationId organisation = turn.organisation();
         try {
-            long workAt = context.run(
-                    organisation, route, kind -> routeRunner.run(context.withSecrets(organisation, route), kind));
+            long workAt = routeKeyContext.run(
+                    organisation,
+                    route,
+                    kind -> routeRunner.run(routeKeyContext.withSecrets(organisation, route), kind));
             end(
                     organisation,
                     route,

@@ -3,7 +3,7 @@ package com.jitrace.app.exchange.route.transport;
 import com.jitrace.app.exchange.route.Route;
 import com.jitrace.app.exchange.route.RouteException;
 import com.jitrace.app.exchange.route.RouteFolders;
-import com.jitrace.app.exchange.route.RoutePlace;
+import com.jitrace.app.exchange.route.RouteTransportKind;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.outbound.OutboundException;
 import com.jitrace.app.outbound.OutboundGuard;
@@ -39,7 +39,7 @@ public class RouteFolderOpener {
 
     public <T> T open(Route route, FileWork<T> work) {
         try {
-            if (route.place() == RoutePlace.FOLDER) {
+            if (route.place() == RouteTransportKind.FOLDER) {
                 return work.run(new RouteFiles(
                         Files.createDirectories(folders.of(user.required().organisation(), route.id()))));
             }

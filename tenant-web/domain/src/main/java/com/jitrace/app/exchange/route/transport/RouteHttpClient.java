@@ -3,10 +3,10 @@ package com.jitrace.app.exchange.route.transport;
 import com.jitrace.app.exchange.route.ConnectorCaller;
 import com.jitrace.app.exchange.route.Route;
 import com.jitrace.app.exchange.route.RouteException;
-import com.jitrace.app.outbound.OutboundAnswer;
 import com.jitrace.app.outbound.OutboundException;
 import com.jitrace.app.outbound.OutboundGuard;
 import com.jitrace.app.outbound.OutboundRequest;
+import com.jitrace.app.outbound.OutboundResponse;
 import com.jitrace.spi.connector.Connector;
 import com.jitrace.spi.connector.Conversation;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -57,7 +57,7 @@ public class RouteHttpClient {
         headers.putIfAbsent("Content-Type", "application/json");
         URI address = URI.create(route.setting("address").replaceFirst("/+$", "") + call.path());
         try {
-            OutboundAnswer answer = guard.send(OutboundRequest.of(
+            OutboundResponse answer = guard.send(OutboundRequest.of(
                             call.json().isEmpty() ? "GET" : "POST",
                             address,
                             headers,

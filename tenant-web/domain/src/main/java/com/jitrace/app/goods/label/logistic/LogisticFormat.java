@@ -1,11 +1,11 @@
 package com.jitrace.app.goods.label.logistic;
 
 import com.jitrace.app.label.LabelElement;
-import com.jitrace.app.label.PageGrid;
+import com.jitrace.app.label.LabelPageGrid;
+import com.jitrace.app.label.LabelTypesetter;
 import com.jitrace.app.label.PdfLabels;
 import com.jitrace.app.label.PrinterResolution;
 import com.jitrace.app.label.SvgLabel;
-import com.jitrace.app.label.Typesetter;
 import com.jitrace.app.label.ZplLabels;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -32,8 +32,8 @@ public enum LogisticFormat {
         return this == PDF || this == A4;
     }
 
-    PageGrid grid() {
-        return this == A4 ? PageGrid.a4(2, 2, 105, 148.5, 105) : PageGrid.roll(100, 150);
+    LabelPageGrid grid() {
+        return this == A4 ? LabelPageGrid.a4(2, 2, 105, 148.5, 105) : LabelPageGrid.roll(100, 150);
     }
 
     PrinterResolution resolution() {
@@ -42,7 +42,7 @@ public enum LogisticFormat {
 
     public byte[] write(List<LogisticUnit> units, String sender) {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
-        try (Typesetter typesetter = new Typesetter()) {
+        try (LabelTypesetter typesetter = new LabelTypesetter()) {
             Iterator<List<LabelElement>> labels = units.stream()
                     .map(unit -> LogisticLayout.of(unit, sender, this, typesetter))
                     .iterator();
@@ -59,7 +59,7 @@ public enum LogisticFormat {
 
     /** One label as SVG. */
     public static String preview(LogisticUnit unit, String sender) {
-        try (Typesetter typesetter = new Typesetter()) {
+        try (LabelTypesetter typesetter = new LabelTypesetter()) {
             return SvgLabel.of(PDF.grid(), List.of(), LogisticLayout.of(unit, sender, PDF, typesetter), typesetter);
         }
     }

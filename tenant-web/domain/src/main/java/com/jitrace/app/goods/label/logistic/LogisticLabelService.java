@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.label.logistic;
 
-import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.Allowed;
@@ -55,9 +55,9 @@ public class LogisticLabelService {
     /** The unit with this SSCC or id, even while its packing is pending; empty if it is unknown or holds nothing. */
     public Optional<LogisticUnit> find(String named) {
         OrganisationId self = unitOfWork.user().organisation();
-        List<BrandShare> shares =
-                resolver.resolve(self, new Selection.OfUnit(named)).shares();
-        return BrandShare.unitsOf(shares).stream()
+        List<SelectionBrandShare> shares =
+                resolver.resolve(self, new GoodsSelection.OfUnit(named)).shares();
+        return SelectionBrandShare.unitsOf(shares).stream()
                 .findFirst()
                 .flatMap(unit -> describe(unit, resolver.pieces(self, shares.getFirst())));
     }
@@ -73,9 +73,9 @@ public class LogisticLabelService {
                 .limit(rowsMax)
                 .flatMap(unit -> describe(
                         unit,
-                        read(() -> Pieces.of(unitRepository.contents(unit).stream()
+                        read(() -> ItemSet.of(unitRepository.contents(unit).stream()
                                 .map(row ->
-                                        new Pieces.Stretch(row.ref(), row.run().span()))
+                                        new ItemSet.Stretch(row.ref(), row.run().span()))
                                 .toList())))
                         .stream())
                 .toList();
@@ -116,7 +116,7 @@ public class LogisticLabelService {
         };
     }
 
-    private Optional<LogisticUnit> describe(String unit, Pieces pieces) {
+    private Optional<LogisticUnit> describe(String unit, ItemSet pieces) {
         return pieces.isEmpty()
                 ? Optional.empty()
                 : Optional.of(unitContentCounter.describe(

@@ -1,12 +1,12 @@
 package com.jitrace.app.goods.label.logistic;
 
 import com.jitrace.app.goods.label.PrintedLot;
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.label.Barcode;
 import com.jitrace.app.label.Gs1Data;
 import com.jitrace.app.label.LabelElement;
+import com.jitrace.app.label.LabelTypesetter;
 import com.jitrace.app.label.PrinterResolution;
-import com.jitrace.app.label.Typesetter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -24,17 +24,17 @@ final class LogisticLayout {
     private static final double MATRIX_MODULE_MM = 0.75;
 
     private final List<LabelElement> figures = new ArrayList<>();
-    private final Typesetter typesetter;
+    private final LabelTypesetter typesetter;
     private final PrinterResolution resolution;
     private final double left;
 
-    private LogisticLayout(Typesetter typesetter, LogisticFormat format) {
+    private LogisticLayout(LabelTypesetter typesetter, LogisticFormat format) {
         this.typesetter = typesetter;
         resolution = format.resolution();
         left = (format.grid().width() - WIDTH_MM) / 2 + MARGIN_MM;
     }
 
-    static List<LabelElement> of(LogisticUnit unit, String sender, LogisticFormat format, Typesetter typesetter) {
+    static List<LabelElement> of(LogisticUnit unit, String sender, LogisticFormat format, LabelTypesetter typesetter) {
         LogisticLayout layout = new LogisticLayout(typesetter, format);
         layout.heading(unit, sender);
         layout.data(unit);
@@ -68,7 +68,7 @@ final class LogisticLayout {
         if (lots.size() == 1) {
             field(
                     lots.getFirst().expires().isPresent() ? "EXPIRY" : "BEST BEFORE",
-                    LotDays.text(lots.getFirst().day()),
+                    LotDates.text(lots.getFirst().day()),
                     58,
                     2,
                     32);

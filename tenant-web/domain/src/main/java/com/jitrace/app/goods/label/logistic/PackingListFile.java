@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.label.logistic;
 
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.pdf.PdfDocument;
 import com.jitrace.app.pdf.PdfMetadata;
 import com.jitrace.app.table.CsvLine;
@@ -33,8 +33,8 @@ public record PackingListFile(
                                                 one.gtin(),
                                                 one.product(),
                                                 one.lot().name(),
-                                                LotDays.text(one.lot().expires()),
-                                                LotDays.text(one.lot().bestBefore()),
+                                                LotDates.text(one.lot().expires()),
+                                                LotDates.text(one.lot().bestBefore()),
                                                 String.valueOf(one.count())))))
                 .map(CsvLine::of)
                 .collect(Collectors.joining("", "\ufeff", ""))
@@ -60,7 +60,7 @@ public record PackingListFile(
                                     one.gtin(),
                                     one.product(),
                                     one.lot().name(),
-                                    LotDays.text(one.lot().day()),
+                                    LotDates.text(one.lot().day()),
                                     texts.number(one.count())))
                             .toList());
             paper.heading(texts.say("logistic.by-case") + " (" + texts.number(cases.size()) + ")");

@@ -6,11 +6,11 @@ import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.label.PrintedLot;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -50,21 +50,21 @@ class UnitContentCounter {
     }
 
     /** @param pieces at least one; all goods in a unit are of one brand */
-    LogisticUnit describe(String number, Pieces pieces) {
-        List<Pieces.Stretch> stretches = pieces.stretches();
+    LogisticUnit describe(String number, ItemSet pieces) {
+        List<ItemSet.Stretch> stretches = pieces.stretches();
         OrganisationId brand =
                 codeLookup.findBatch(stretches.getFirst().ref()).orElseThrow().brand();
         return new LogisticUnit(number, databases.readOnly(brand, () -> contents(stretches)), names(stretches));
     }
 
-    private List<LogisticUnit.Content> contents(List<Pieces.Stretch> stretches) {
+    private List<LogisticUnit.Content> contents(List<ItemSet.Stretch> stretches) {
         List<LogisticUnit.Content> contents = new ArrayList<>();
-        for (Pieces.Stretch stretch : stretches) {
+        for (ItemSet.Stretch stretch : stretches) {
             CodeBatch batch = codeBatchRepository.find(stretch.ref()).orElseThrow();
             String product =
                     productRepository.find(batch.productId()).orElseThrow().name();
-            Run.Span span = stretch.span();
-            for (Run run : Run.within(
+            ItemStateRun.Span span = stretch.span();
+            for (ItemStateRun run : ItemStateRun.within(
                     readModelQueries.runs(batch.ref(), span.first(), span.last()), span.first(), span.last())) {
                 PrintedLot lot = Optional.of(run.state().lot())
                         .filter(id -> !id.isEmpty())
@@ -88,7 +88,7 @@ class UnitContentCounter {
                 .values());
     }
 
-    private static String names(List<Pieces.Stretch> stretches) {
+    private static String names(List<ItemSet.Stretch> stretches) {
         return stretches.stream()
                 .limit(RANGES_NAMED_MAX)
                 .map(one -> one.ref() + " " + (one.span().first() + 1)

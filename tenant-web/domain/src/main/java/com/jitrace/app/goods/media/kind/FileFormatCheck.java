@@ -27,12 +27,12 @@ public sealed interface FileFormatCheck {
     }
 
     private static Optional<MediaKind> kind(FileBytes file) {
-        if (PdfFile.begins(file)) {
+        if (PdfValidator.begins(file)) {
             return Optional.of(MediaKind.PDF);
-        } else if (Mp4File.begins(file)) {
+        } else if (Mp4Validator.begins(file)) {
             return Optional.of(MediaKind.MP4);
         }
-        return WebmFile.begins(file) ? Optional.of(MediaKind.WEBM) : Optional.empty();
+        return WebmValidator.begins(file) ? Optional.of(MediaKind.WEBM) : Optional.empty();
     }
 
     private static Optional<FileFault> fault(MediaKind kind, FileBytes file) {
@@ -40,9 +40,9 @@ public sealed interface FileFormatCheck {
             return Optional.of(FileFault.TOO_LARGE);
         }
         return switch (kind) {
-            case PDF -> new PdfFile(file).fault();
-            case MP4 -> new Mp4File(file).fault();
-            case WEBM -> new WebmFile(file).fault();
+            case PDF -> new PdfValidator(file).fault();
+            case MP4 -> new Mp4Validator(file).fault();
+            case WEBM -> new WebmValidator(file).fault();
             case JPEG -> Optional.of(FileFault.UNKNOWN);
         };
     }

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.movement.command;
 
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import java.util.List;
@@ -14,7 +14,8 @@ import java.util.Optional;
  * @param each items in a case, at least 1; the last case may have fewer
  * @param pallet whether the cases are put on a new pallet, which is then the unit of the result
  */
-public record FillCases(Selection.Range items, int each, boolean pallet, Numbers numbers, Optional<PlaceInput> where)
+public record FillCases(
+        GoodsSelection.Range items, int each, boolean pallet, Numbers numbers, Optional<PlaceInput> where)
         implements MovementCommand {
     /** Gives out the numbers for the labels. It is asked once, outside transactions, and only when the cases are recorded. */
     @FunctionalInterface

@@ -15,6 +15,6 @@ public sealed interface MovementCommand
                 CorrectGoods,
                 CorrectRecord,
                 TransferGoods,
-                ForPartner,
-                NameLot,
+                StepForPartner,
+                NameLotCommand,
                 RecordStep {}

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.movement.command;
 
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import java.util.Optional;
 
 /**
@@ -10,5 +10,6 @@ import java.util.Optional;
  * @param unit id or known SSCC of an existing unit; empty for a new one
  * @param sscc the number on a new unit's label, if it has one; only its commitment reaches the chain
  */
-public record PackGoods(Selection contents, Optional<String> unit, Optional<String> sscc, Optional<PlaceInput> where)
+public record PackGoods(
+        GoodsSelection contents, Optional<String> unit, Optional<String> sscc, Optional<PlaceInput> where)
         implements MovementCommand {}

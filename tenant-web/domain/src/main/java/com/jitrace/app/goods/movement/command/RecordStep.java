@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.movement.command;
 
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import java.util.Optional;
 
 /**
@@ -9,4 +9,4 @@ import java.util.Optional;
  *
  * @param step {@code pack.step}
  */
-public record RecordStep(Selection goods, String step, Optional<PlaceInput> where) implements MovementCommand {}
+public record RecordStep(GoodsSelection goods, String step, Optional<PlaceInput> where) implements MovementCommand {}

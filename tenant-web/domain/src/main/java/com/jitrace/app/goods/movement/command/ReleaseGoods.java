@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.movement.command;
 
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import java.util.Optional;
 
 /**
@@ -10,17 +10,17 @@ import java.util.Optional;
  *
  * @param lot the printed label of their production lot, up to 40 characters
  */
-public record ReleaseGoods(Selection goods, Optional<String> lot, LotDays days, Optional<PlaceInput> where)
+public record ReleaseGoods(GoodsSelection goods, Optional<String> lot, LotDates days, Optional<PlaceInput> where)
         implements MovementCommand {
-    public ReleaseGoods(Selection goods, Optional<String> lot, Optional<PlaceInput> where) {
-        this(goods, lot, LotDays.NONE, where);
+    public ReleaseGoods(GoodsSelection goods, Optional<String> lot, Optional<PlaceInput> where) {
+        this(goods, lot, LotDates.NONE, where);
     }
 
-    public ReleaseGoods(Selection goods, Optional<PlaceInput> where) {
+    public ReleaseGoods(GoodsSelection goods, Optional<PlaceInput> where) {
         this(goods, Optional.empty(), where);
     }
 
-    public ReleaseGoods(Selection goods, String lot, Optional<PlaceInput> where) {
+    public ReleaseGoods(GoodsSelection goods, String lot, Optional<PlaceInput> where) {
         this(goods, Optional.of(lot), where);
     }
 }

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.movement.command;
 
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.Optional;
@@ -12,13 +12,13 @@ import java.util.Optional;
  *
  * @param at the time of an earlier sale, in milliseconds since 1970
  */
-public record SellGoods(Selection goods, PlaceInput where, Optional<Long> at) implements MovementCommand {
-    public SellGoods(Selection goods, PlaceInput where) {
+public record SellGoods(GoodsSelection goods, PlaceInput where, Optional<Long> at) implements MovementCommand {
+    public SellGoods(GoodsSelection goods, PlaceInput where) {
         this(goods, where, Optional.empty());
     }
 
     /** A sale of which only the day at its place is known, or not even that. */
-    public static SellGoods on(Optional<LocalDate> day, Selection goods, PlaceInput where, long now) {
+    public static SellGoods on(Optional<LocalDate> day, GoodsSelection goods, PlaceInput where, long now) {
         return new SellGoods(
                 goods,
                 where,

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.movement.command;
 
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import java.util.Optional;
 
 /**
@@ -9,7 +9,11 @@ import java.util.Optional;
  * shipped as a whole.
  */
 public record ShipGoods(
-        Selection goods, String toParty, Optional<PlaceInput> where, PartialCase partialCase, DespatchAdvice advice)
+        GoodsSelection goods,
+        String toParty,
+        Optional<PlaceInput> where,
+        PartialCase partialCase,
+        DespatchAdvice advice)
         implements MovementCommand {
     /** What to do with a case when only some of its items are named. */
     public enum PartialCase {
@@ -21,11 +25,11 @@ public record ShipGoods(
         PIECES
     }
 
-    public ShipGoods(Selection goods, String toParty, Optional<PlaceInput> where) {
+    public ShipGoods(GoodsSelection goods, String toParty, Optional<PlaceInput> where) {
         this(goods, toParty, where, PartialCase.PIECES);
     }
 
-    public ShipGoods(Selection goods, String toParty, Optional<PlaceInput> where, PartialCase partialCase) {
+    public ShipGoods(GoodsSelection goods, String toParty, Optional<PlaceInput> where, PartialCase partialCase) {
         this(goods, toParty, where, partialCase, DespatchAdvice.NONE);
     }
 

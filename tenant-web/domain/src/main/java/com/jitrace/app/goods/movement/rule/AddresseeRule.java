@@ -3,7 +3,7 @@ package com.jitrace.app.goods.movement.rule;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.movement.StaleRefusalChecker;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -42,9 +42,9 @@ class AddresseeRule implements MovementRule {
     }
 
     @Override
-    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+    public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
         String to = movement.addressee();
-        List<Refusal> refused = List.of(new Refusal("", "partners.may-not-receive"));
+        List<MovementRefusal> refused = List.of(new MovementRefusal("", "partners.may-not-receive"));
         if (partnershipService.states(List.of(to)).apply(to) == PartnershipState.ENDED) {
             return refused;
         }
@@ -54,7 +54,9 @@ class AddresseeRule implements MovementRule {
                 .flatMap(brand -> staleRefusalChecker
                         .confirmed(
                                 brand,
-                                () -> mayReceive(readModelQueries.authorisationsOf(to)) ? List.<Refusal>of() : refused)
+                                () -> mayReceive(readModelQueries.authorisationsOf(to))
+                                        ? List.<MovementRefusal>of()
+                                        : refused)
                         .stream())
                 .toList();
     }

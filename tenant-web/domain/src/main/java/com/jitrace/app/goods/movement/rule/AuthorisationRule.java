@@ -3,8 +3,8 @@ package com.jitrace.app.goods.movement.rule;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.movement.StaleRefusalChecker;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.recording.AuthorisationChoice;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.recording.AuthorisationChooser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -15,12 +15,12 @@ import java.util.List;
 @ApplicationScoped
 class AuthorisationRule implements MovementRule {
     private final StaleRefusalChecker staleRefusalChecker;
-    private final AuthorisationChoice authorisations;
+    private final AuthorisationChooser authorisationChooser;
 
     @Inject
-    AuthorisationRule(StaleRefusalChecker staleRefusalChecker, AuthorisationChoice authorisations) {
+    AuthorisationRule(StaleRefusalChecker staleRefusalChecker, AuthorisationChooser authorisationChooser) {
         this.staleRefusalChecker = staleRefusalChecker;
-        this.authorisations = authorisations;
+        this.authorisationChooser = authorisationChooser;
     }
 
     @Override
@@ -34,11 +34,12 @@ class AuthorisationRule implements MovementRule {
     }
 
     @Override
-    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+    public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
         return staleRefusalChecker.confirmed(
                 self,
                 () -> movement.shares().stream()
-                        .flatMap(share -> authorisations.refusal(movement.act(), movement.where(), share).stream())
+                        .flatMap(
+                                share -> authorisationChooser.refusal(movement.act(), movement.where(), share).stream())
                         .toList());
     }
 }

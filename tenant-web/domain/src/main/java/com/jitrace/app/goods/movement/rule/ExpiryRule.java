@@ -3,12 +3,12 @@ package com.jitrace.app.goods.movement.rule;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
-import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
-import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
@@ -44,7 +44,7 @@ class ExpiryRule implements MovementRule {
     }
 
     @Override
-    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+    public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
         LocalDate day = movement.day()
                 .orElseGet(() -> TimeZones.day(
                         clock.millis(), movement.where().map(PlaceInput::region).orElse("")));
@@ -57,7 +57,7 @@ class ExpiryRule implements MovementRule {
     }
 
     /** The items that an earlier step of the same list releases with an expired lot. */
-    private static Stream<BlockedGoods> releasedExpired(Movement movement, BrandShare share, LocalDate day) {
+    private static Stream<BlockedGoods> releasedExpired(Movement movement, SelectionBrandShare share, LocalDate day) {
         return movement.input().earlier().of(share.items()).stream()
                 .flatMap(part -> part
                         .value()
@@ -65,13 +65,13 @@ class ExpiryRule implements MovementRule {
                         .flatMap(release -> release.days().expires())
                         .filter(day::isAfter)
                         .map(expiry -> BlockedGoods.of(
-                                BlockReason.EXPIRED,
-                                NamedGoods.items(part.ref(), part.first(), part.last()),
+                                MovementBlockReason.EXPIRED,
+                                ItemRangeOrUnit.items(part.ref(), part.first(), part.last()),
                                 expiry.toString()))
                         .stream());
     }
 
-    private List<BlockedGoods> expired(BrandShare share, LocalDate day) {
+    private List<BlockedGoods> expired(SelectionBrandShare share, LocalDate day) {
 
         if (!cache.get(
                 ANY_EXPIRED, List.of(share.products(), day), () -> movementRuleQueries.hasExpiredLot(share, day))) {
@@ -80,7 +80,7 @@ class ExpiryRule implements MovementRule {
         List<String> days = movementRuleQueries.pastExpiryDays(share.products(), day, share.items());
         return days.stream()
                 .flatMap(expiry -> movementRuleQueries.goodsExpiringOn(share, expiry).stream()
-                        .map(goods -> BlockedGoods.of(BlockReason.EXPIRED, goods, expiry)))
+                        .map(goods -> BlockedGoods.of(MovementBlockReason.EXPIRED, goods, expiry)))
                 .toList();
     }
 }

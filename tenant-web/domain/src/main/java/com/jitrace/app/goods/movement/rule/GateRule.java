@@ -2,7 +2,7 @@ package com.jitrace.app.goods.movement.rule;
 
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.EventRecorder;
 import com.jitrace.app.goods.recording.GatedParts;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -35,8 +35,8 @@ class GateRule implements MovementRule {
     }
 
     @Override
-    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+    public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
         boolean gated = databases.inTransaction(self, () -> eventRecorder.isForGate(movement.act(), movement.shares()));
-        return gated ? List.of(new Refusal("", GatedParts.ONLY_AT_GATE)) : List.of();
+        return gated ? List.of(new MovementRefusal("", GatedParts.ONLY_AT_GATE)) : List.of();
     }
 }

@@ -3,10 +3,10 @@ package com.jitrace.app.goods.movement.rule;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.movement.StaleRefusalChecker;
-import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
-import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -18,12 +18,12 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class LaterLotRule implements MovementRule {
     private final StaleRefusalChecker staleRefusalChecker;
-    private final ShareRunQueries shareRunQueries;
+    private final MovementItemRunQueries movementItemRunQueries;
 
     @Inject
-    LaterLotRule(StaleRefusalChecker staleRefusalChecker, ShareRunQueries shareRunQueries) {
+    LaterLotRule(StaleRefusalChecker staleRefusalChecker, MovementItemRunQueries movementItemRunQueries) {
         this.staleRefusalChecker = staleRefusalChecker;
-        this.shareRunQueries = shareRunQueries;
+        this.movementItemRunQueries = movementItemRunQueries;
     }
 
     @Override
@@ -32,16 +32,20 @@ class LaterLotRule implements MovementRule {
     }
 
     @Override
-    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+    public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
         return BlockedGoods.refusals(staleRefusalChecker.confirmed(
                 self,
                 () -> Stream.concat(
-                                blocked(BlockReason.NOT_RELEASED, shareRunQueries.notReleased(movement.shares())),
-                                blocked(BlockReason.LOT_RECALLED, shareRunQueries.inRecalledLots(movement.shares())))
+                                blocked(
+                                        MovementBlockReason.NOT_RELEASED,
+                                        movementItemRunQueries.notReleased(movement.shares())),
+                                blocked(
+                                        MovementBlockReason.LOT_RECALLED,
+                                        movementItemRunQueries.inRecalledLots(movement.shares())))
                         .toList()));
     }
 
-    private static Stream<BlockedGoods> blocked(BlockReason reason, List<NamedGoods> goods) {
+    private static Stream<BlockedGoods> blocked(MovementBlockReason reason, List<ItemRangeOrUnit> goods) {
         return goods.stream().map(some -> BlockedGoods.of(reason, some, ""));
     }
 }

@@ -1,13 +1,13 @@
 package com.jitrace.app.goods.movement.rule;
 
 import com.jitrace.app.goods.movement.Movement;
-import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemQueries;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.MovementStepQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -22,36 +22,36 @@ import org.hibernate.Session;
 class MovementRuleQueries {
 
     private final Session session;
-    private final ShareRunQueries shareRunQueries;
+    private final MovementItemRunQueries movementItemRunQueries;
     private final ReadModelQueries readModelQueries;
     private final MovementStepQueries movementStepQueries;
 
     @Inject
     MovementRuleQueries(
             Session session,
-            ShareRunQueries shareRunQueries,
+            MovementItemRunQueries movementItemRunQueries,
             ReadModelQueries readModelQueries,
             MovementStepQueries movementStepQueries) {
         this.session = session;
-        this.shareRunQueries = shareRunQueries;
+        this.movementItemRunQueries = movementItemRunQueries;
         this.readModelQueries = readModelQueries;
         this.movementStepQueries = movementStepQueries;
     }
 
     /** Judged in the brand's read model, which has every step. */
-    boolean isBack(NamedGoods goods, String sender, String addressee) {
+    boolean isBack(ItemRangeOrUnit goods, String sender, String addressee) {
         if (readModelQueries
                 .batch(goods.ref())
                 .filter(batch -> batch.brand().equals(addressee))
                 .isPresent()) {
             return true;
         }
-        Map<String, Long> firstSteps =
-                movementStepQueries.firstCustodyByParty(goods.ref(), new Run.Span(goods.first(), goods.last()));
+        Map<String, Long> firstSteps = movementStepQueries.firstCustodyByParty(
+                goods.ref(), new ItemStateRun.Span(goods.first(), goods.last()));
         return firstSteps.getOrDefault(addressee, Long.MAX_VALUE) < firstSteps.getOrDefault(sender, Long.MAX_VALUE);
     }
 
-    boolean hasExpiredLot(BrandShare share, LocalDate day) {
+    boolean hasExpiredLot(SelectionBrandShare share, LocalDate day) {
         Sql anyExpired = Sql.of(
                 "SELECT EXISTS (SELECT 1 FROM production_lot WHERE product_id IN (?) AND expires_on <> '' AND expires_on < ?)",
                 share.products(),
@@ -69,8 +69,8 @@ class MovementRuleQueries {
                 .texts(session);
     }
 
-    List<NamedGoods> goodsExpiringOn(BrandShare share, String expiry) {
-        return shareRunQueries.releasedWhere(
+    List<ItemRangeOrUnit> goodsExpiringOn(SelectionBrandShare share, String expiry) {
+        return movementItemRunQueries.releasedWhere(
                 List.of(share), Sql.of("r.lot IN (SELECT id FROM production_lot WHERE expires_on = ?)", expiry));
     }
 

@@ -2,10 +2,10 @@ package com.jitrace.app.goods.movement.rule;
 
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.Act;
@@ -18,12 +18,12 @@ import java.util.Set;
 /** Refuses what an older node of the network would take for a corrupt block, until the operators have raised the chain's rules. */
 @ApplicationScoped
 class NewerRulesRule implements MovementRule {
-    private final ChainRules rules;
+    private final ChainRulesVersion rules;
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
 
     @Inject
-    NewerRulesRule(ChainRules rules, Databases databases, ReadModelQueries readModelQueries) {
+    NewerRulesRule(ChainRulesVersion rules, Databases databases, ReadModelQueries readModelQueries) {
         this.rules = rules;
         this.databases = databases;
         this.readModelQueries = readModelQueries;
@@ -42,9 +42,9 @@ class NewerRulesRule implements MovementRule {
     }
 
     @Override
-    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+    public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
         if (movement.procedure() == Movement.Procedure.BRAND_ORDER) {
-            return List.of(new Refusal("", ChainRules.TOO_OLD));
+            return List.of(new MovementRefusal("", ChainRulesVersion.TOO_OLD));
         }
         BatchItems item = movement.shares().getFirst().items().getFirst();
         boolean sold = databases
@@ -53,6 +53,6 @@ class NewerRulesRule implements MovementRule {
                         () -> readModelQueries.state(item.batch(), item.ranges().last()))
                 .status()
                 .equals(ItemState.SOLD);
-        return sold ? List.of(new Refusal("", "assembly.repair-too-early")) : List.of();
+        return sold ? List.of(new MovementRefusal("", "assembly.repair-too-early")) : List.of();
     }
 }

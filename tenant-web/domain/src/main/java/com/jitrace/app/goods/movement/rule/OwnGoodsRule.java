@@ -2,8 +2,8 @@ package com.jitrace.app.goods.movement.rule;
 
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -36,13 +36,13 @@ class OwnGoodsRule implements MovementRule {
     }
 
     @Override
-    public List<Refusal> refusals(OrganisationId self, Movement movement) {
-        boolean refused = movement.shares().stream().anyMatch(BrandShare::own)
+    public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
+        boolean refused = movement.shares().stream().anyMatch(SelectionBrandShare::own)
                 && user.who()
                         .filter(who -> who.organisation().equals(self)
                                 && Stream.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK)
                                         .noneMatch(who::has))
                         .isPresent();
-        return refused ? List.of(new Refusal("", "capture.needs-brand-role")) : List.of();
+        return refused ? List.of(new MovementRefusal("", "capture.needs-brand-role")) : List.of();
     }
 }

@@ -1,11 +1,11 @@
 package com.jitrace.app.goods.movement.rule;
 
-import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
-import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.MovementStepQueries;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -23,7 +23,7 @@ class OwnedPieceQueries {
         this.movementStepQueries = movementStepQueries;
     }
 
-    List<BlockedGoods> among(List<BrandShare> shares) {
+    List<BlockedGoods> among(List<SelectionBrandShare> shares) {
         return shares.stream()
                 .flatMap(share -> share.items().stream())
                 .flatMap(this::among)
@@ -31,10 +31,11 @@ class OwnedPieceQueries {
     }
 
     private Stream<BlockedGoods> among(BatchItems some) {
-        Run.Span bounds = new Run.Span(
+        ItemStateRun.Span bounds = new ItemStateRun.Span(
                 some.ranges().ranges().getFirst().first(), some.ranges().last());
         return movementStepQueries.ownedAmong(some.batch(), bounds).stream()
                 .filter(some.ranges()::contains)
-                .map(index -> BlockedGoods.of(BlockReason.OWNED, NamedGoods.items(some.batch(), index, index), ""));
+                .map(index -> BlockedGoods.of(
+                        MovementBlockReason.OWNED, ItemRangeOrUnit.items(some.batch(), index, index), ""));
     }
 }

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.movement.rule;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.BlockedGoods;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.Act;
@@ -29,7 +29,7 @@ class OwnerRule implements MovementRule {
     }
 
     @Override
-    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+    public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
         return BlockedGoods.refusals(databases.inTransaction(self, () -> ownedPieceQueries.among(movement.shares())));
     }
 }

@@ -1,16 +1,16 @@
 package com.jitrace.app.goods.movement.rule;
 
+import com.jitrace.app.extension.BrandPackSettings;
 import com.jitrace.app.extension.BrandPacks;
 import com.jitrace.app.extension.EnabledPackCache;
 import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.PackCaller;
-import com.jitrace.app.extension.PackChoice;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.movement.MovementRuling;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -60,16 +60,16 @@ class PackRule implements MovementRule {
     }
 
     @Override
-    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+    public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
         return judge(self, movement).refusals();
     }
 
     @Override
     public MovementRuling judge(OrganisationId self, Movement movement) {
-        PackJudgement judgement = new PackJudgement(movement, packCaller, codeLookup::isGuessable);
-        for (BrandShare share : movement.shares()) {
+        PackRuleFindings judgement = new PackRuleFindings(movement, packCaller, codeLookup::isGuessable);
+        for (SelectionBrandShare share : movement.shares()) {
             BrandPacks brand = enabledPackCache.of(share.party().tenant());
-            brand.missing().stream().filter(PackChoice::stopOnFailure).forEach(judgement::refuseFor);
+            brand.missing().stream().filter(BrandPackSettings::stopOnFailure).forEach(judgement::refuseFor);
             Optional<OwnRules> own = Optional.of(brand.own()).filter(rules -> areAsked(rules, movement));
             judgement.add(
                     share,

@@ -3,9 +3,9 @@ package com.jitrace.app.goods.movement.rule;
 import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.goods.expected.ExpectedGoods;
 import com.jitrace.app.goods.expected.ExpectedGoodsReader;
-import com.jitrace.app.goods.expected.ItemLists;
+import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.expected.ItemMap;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
@@ -62,7 +62,7 @@ class PendingStepQueries {
     }
 
     /** The steps of each item, oldest first. Read the final steps afterwards: one that becomes final meanwhile then counts twice, which does no harm. */
-    ItemMap<List<ProcessStep>> of(OrganisationId self, BrandShare share, OwnRules rules, Instant now) {
+    ItemMap<List<ProcessStep>> of(OrganisationId self, SelectionBrandShare share, OwnRules rules, Instant now) {
         ItemMap<List<ProcessStep>> steps = new ItemMap<>(List.of());
         ProcessStep.Party author = new ProcessStep.Party(share.party().id(), "", share.own());
         databases.readOnly(self, () -> {
@@ -152,6 +152,6 @@ class PendingStepQueries {
         }
         ExpectedGoods now = expected.read(new ExpectedGoodsReader.Wanted(List.of(), units, false));
         units.forEach(unit -> items.addAll(now.contents(unit)));
-        return ItemLists.joined(items.stream());
+        return ItemListJoiner.joined(items.stream());
     }
 }

@@ -1,22 +1,22 @@
 package com.jitrace.app.goods.movement.rule;
 
 import com.jitrace.app.extension.OwnRules;
-import com.jitrace.app.goods.context.ContextQuery;
+import com.jitrace.app.goods.context.ContextHistoryEditor;
 import com.jitrace.app.goods.context.ItemContextFactory;
-import com.jitrace.app.goods.context.ItemGroup;
-import com.jitrace.app.goods.context.ItemSteps;
-import com.jitrace.app.goods.expected.ItemLists;
+import com.jitrace.app.goods.context.ItemContextPurpose;
+import com.jitrace.app.goods.context.SimilarItemGroup;
+import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.expected.ItemMap;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.StepInput;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Ranges;
@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 /** Reads the goods of a planned movement as their brand's packs see them. */
 @ApplicationScoped
 class PlannedGoodsReader {
-    record Found(String brandParty, List<ItemGroup> groups) {
+    record Found(String brandParty, List<SimilarItemGroup> groups) {
         static final Found NONE = new Found("", List.of());
     }
 
@@ -69,12 +69,12 @@ class PlannedGoodsReader {
     private record BatchAndLot(String ref, String lot) {}
 
     /** @param own the brand's own rules, if they are asked too */
-    Found of(OrganisationId self, Movement movement, BrandShare share, Optional<OwnRules> own) {
+    Found of(OrganisationId self, Movement movement, SelectionBrandShare share, Optional<OwnRules> own) {
         OrganisationId brand = share.party().tenant();
         String brandParty = organisationDirectory.brandParty(brand);
         StepInput input = movement.input();
         Map<BatchAndLot, List<BatchItems>> items =
-                input.earlier().of(BrandShare.itemsOf(resolver.opened(self, share))).stream()
+                input.earlier().of(SelectionBrandShare.itemsOf(resolver.opened(self, share))).stream()
                         .collect(Collectors.groupingBy(
                                 part -> new BatchAndLot(
                                         part.ref(),
@@ -84,23 +84,25 @@ class PlannedGoodsReader {
                                                 .orElse(input.lot())),
                                 LinkedHashMap::new,
                                 Collectors.mapping(ItemMap.Part::items, Collectors.toList())));
-        PlannedContexts planned = new PlannedContexts(input, share.party().id(), brandParty);
+        PlannedStepContexts planned =
+                new PlannedStepContexts(input, share.party().id(), brandParty);
         ItemMap<List<ProcessStep>> notFinal = own.filter(rules -> rules.uses(Fact.Scope.LAST))
                 .map(rules -> pending.of(self, share, rules, clock.instant()))
                 .orElseGet(() -> new ItemMap<>(List.of()));
         Set<String> markets = movement.addressee().isEmpty()
                 ? Set.of()
                 : databases.readOnly(brand, () -> itemContextFactory.markets(movement.addressee(), clock.instant()));
-        List<ItemGroup> groups = new ArrayList<>();
+        List<SimilarItemGroup> groups = new ArrayList<>();
         items.forEach((key, some) -> {
-            ContextQuery query = new ContextQuery(
-                    ContextQuery.Purpose.RULES,
+            ItemContextPurpose query = new ItemContextPurpose(
+                    ItemContextPurpose.Purpose.RULES,
                     brandParty,
                     "",
                     clock.instant(),
                     movement.where().map(PlaceInput::region).orElse(""),
                     key.lot());
-            List<Run.Span> spans = Run.Span.of(ItemLists.joined(some.stream()).getFirst());
+            List<ItemStateRun.Span> spans =
+                    ItemStateRun.Span.of(ItemListJoiner.joined(some.stream()).getFirst());
             databases.readOnly(brand, () -> itemContextFactory.of(query.withOwn(own), key.ref(), spans)).stream()
                     .flatMap(group -> asked(group, notFinal, checkpoint(movement), markets))
                     .forEach(group -> groups.addAll(planned.of(group)));
@@ -118,20 +120,21 @@ class PlannedGoodsReader {
     }
 
     /** Divides a group where its pending steps differ. Installed packs are promised final steps only. */
-    private static Stream<ItemGroup> asked(
-            ItemGroup group,
+    private static Stream<SimilarItemGroup> asked(
+            SimilarItemGroup group,
             ItemMap<List<ProcessStep>> notFinal,
             Circumstances.Checkpoint checkpoint,
             Set<String> markets) {
-        Run run = group.run();
+        ItemStateRun run = group.run();
         return notFinal.of(List.of(new BatchItems(group.ref(), Ranges.of(run.first(), run.last())))).stream()
-                .map(part -> new ItemGroup(
+                .map(part -> new SimilarItemGroup(
                         group.ref(),
-                        new Run(part.first(), part.last(), run.state()),
+                        new ItemStateRun(part.first(), part.last(), run.state()),
                         group.packs().stream()
                                 .map(item -> item.askedAt(checkpoint, markets))
                                 .map(item -> item.pack().isOwn()
-                                        ? item.withContext(ItemSteps.followedBy(item.context(), part.value()))
+                                        ? item.withContext(
+                                                ContextHistoryEditor.followedBy(item.context(), part.value()))
                                         : item)
                                 .toList()));
     }

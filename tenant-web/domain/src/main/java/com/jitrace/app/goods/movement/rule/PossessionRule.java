@@ -4,16 +4,16 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.movement.StaleRefusalChecker;
-import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
-import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.RunTable;
-import com.jitrace.app.sync.readmodel.RunTableRepository;
+import com.jitrace.app.sync.readmodel.ItemRunBuffer;
+import com.jitrace.app.sync.readmodel.ItemRunTable;
+import com.jitrace.app.sync.readmodel.ItemRunTableRepository;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -31,14 +31,16 @@ import java.util.stream.Collectors;
 class PossessionRule implements MovementRule {
     private final StaleRefusalChecker staleRefusalChecker;
     private final CodeLookup codeLookup;
-    private final RunTableRepository runTableRepository;
+    private final ItemRunTableRepository itemRunTableRepository;
 
     @Inject
     PossessionRule(
-            StaleRefusalChecker staleRefusalChecker, CodeLookup codeLookup, RunTableRepository runTableRepository) {
+            StaleRefusalChecker staleRefusalChecker,
+            CodeLookup codeLookup,
+            ItemRunTableRepository itemRunTableRepository) {
         this.codeLookup = codeLookup;
         this.staleRefusalChecker = staleRefusalChecker;
-        this.runTableRepository = runTableRepository;
+        this.itemRunTableRepository = itemRunTableRepository;
     }
 
     @Override
@@ -52,17 +54,17 @@ class PossessionRule implements MovementRule {
     }
 
     @Override
-    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+    public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
         List<BlockedGoods> blocked = new ArrayList<>();
-        for (BrandShare share : movement.shares()) {
+        for (SelectionBrandShare share : movement.shares()) {
             if (share.own()) {
                 continue;
             }
-            Pieces named = Pieces.ofItems(share.items());
+            ItemSet named = ItemSet.ofItems(share.items());
             Set<String> guessable =
                     named.refs().stream().filter(codeLookup::isGuessable).collect(Collectors.toSet());
-            Pieces byNumbers = named.without(movement.input().scanned())
-                    .or(Pieces.of(named.stretches().stream()
+            ItemSet byNumbers = named.without(movement.input().scanned())
+                    .or(ItemSet.of(named.stretches().stream()
                             .filter(some -> guessable.contains(some.ref()))
                             .toList()));
             if (!byNumbers.isEmpty()) {
@@ -74,20 +76,22 @@ class PossessionRule implements MovementRule {
     }
 
     /** The custodian of a sold item is its seller. */
-    private List<BlockedGoods> ofOthers(String party, Pieces named, Set<String> guessable) {
-        RunBuffer certified = runTableRepository.buffer(RunTable.READ_MODEL);
+    private List<BlockedGoods> ofOthers(String party, ItemSet named, Set<String> guessable) {
+        ItemRunBuffer certified = itemRunTableRepository.buffer(ItemRunTable.READ_MODEL);
         certified.preload(named.items());
-        Pieces own = Pieces.of(named.stretches().stream()
+        ItemSet own = ItemSet.of(named.stretches().stream()
                 .flatMap(some -> certified.within(some.ref(), some.span()).stream()
                         .filter(run -> run.state().custodian().equals(party)
                                 || run.state().addressee().equals(party))
-                        .map(run -> new Pieces.Stretch(some.ref(), run.span())))
+                        .map(run -> new ItemSet.Stretch(some.ref(), run.span())))
                 .toList());
         return named.without(own).stretches().stream()
-                .map(some -> NamedGoods.items(
+                .map(some -> ItemRangeOrUnit.items(
                         some.ref(), some.span().first(), some.span().last()))
                 .map(goods -> BlockedGoods.of(
-                        guessable.contains(goods.ref()) ? BlockReason.GUESSABLE_SERIAL : BlockReason.CODES_NEEDED,
+                        guessable.contains(goods.ref())
+                                ? MovementBlockReason.GUESSABLE_SERIAL
+                                : MovementBlockReason.CODES_NEEDED,
                         goods,
                         ""))
                 .toList();

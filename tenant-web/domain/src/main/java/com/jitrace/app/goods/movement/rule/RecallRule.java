@@ -3,10 +3,10 @@ package com.jitrace.app.goods.movement.rule;
 import com.jitrace.app.goods.custody.RecalledGoodsService;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
-import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -54,7 +54,7 @@ class RecallRule implements MovementRule {
     }
 
     @Override
-    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+    public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
         if (recalled(self, movement).isEmpty()) {
             return List.of();
         }
@@ -75,7 +75,7 @@ class RecallRule implements MovementRule {
                 .toList();
     }
 
-    private boolean mayBeRecalled(BrandShare share) {
+    private boolean mayBeRecalled(SelectionBrandShare share) {
         return databases.readOnly(
                 share.party().tenant(),
                 () -> recallCache.anyInForce(
@@ -83,7 +83,7 @@ class RecallRule implements MovementRule {
                         share.items().stream().map(BatchItems::batch).collect(Collectors.toSet())));
     }
 
-    private Stream<BlockedGoods> goingOn(OrganisationId self, BrandShare share, String addressee) {
+    private Stream<BlockedGoods> goingOn(OrganisationId self, SelectionBrandShare share, String addressee) {
         if (addressee.isEmpty() || addressee.equals(share.party().id())) {
             return Stream.empty();
         }
@@ -93,6 +93,6 @@ class RecallRule implements MovementRule {
                         share.party().tenant(),
                         () -> movementRuleQueries.isBack(
                                 one.goods(), share.party().id(), addressee)))
-                .map(one -> new BlockedGoods(BlockReason.ONLY_BACK, one.goods(), one.other(), one.remedy()));
+                .map(one -> new BlockedGoods(MovementBlockReason.ONLY_BACK, one.goods(), one.other(), one.remedy()));
     }
 }

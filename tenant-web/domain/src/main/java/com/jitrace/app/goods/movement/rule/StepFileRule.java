@@ -6,7 +6,7 @@ import com.jitrace.app.extension.PackField;
 import com.jitrace.app.goods.media.MediaFileFinder;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.chain.entry.Act;
@@ -48,12 +48,12 @@ class StepFileRule implements MovementRule {
     }
 
     @Override
-    public List<Refusal> refusals(OrganisationId self, Movement movement) {
-        List<Refusal> refusals = new ArrayList<>();
+    public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
+        List<MovementRefusal> refusals = new ArrayList<>();
         new TreeMap<>(movement.input().values())
                 .forEach((name, value) -> fileField(movement, name)
                         .filter(field -> Hash.isHex(value.strip()) && !isUploaded(self, value.strip()))
-                        .ifPresent(field -> refusals.add(new Refusal("", "packs.file-missing")
+                        .ifPresent(field -> refusals.add(new MovementRefusal("", "packs.file-missing")
                                 .withArguments(BilingualText.by(language -> field.label(language.locale()))))));
         return refusals;
     }

@@ -2,15 +2,15 @@ package com.jitrace.app.goods.movement.rule;
 
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
-import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
-import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -35,23 +35,23 @@ class SuppliedGoodsRule implements MovementRule {
     }
 
     @Override
-    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+    public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
         return BlockedGoods.refusals(movement.shares().stream()
                 .flatMap(share -> share.items().stream()
                         .flatMap(items -> supplied(share.party().tenant(), items).stretches().stream()))
                 .map(some -> BlockedGoods.of(
-                        BlockReason.SUPPLIED,
-                        NamedGoods.items(
+                        MovementBlockReason.SUPPLIED,
+                        ItemRangeOrUnit.items(
                                 some.ref(), some.span().first(), some.span().last()),
                         ""))
                 .toList());
     }
 
-    private Pieces supplied(OrganisationId brand, BatchItems items) {
-        Run.Span span = new Run.Span(
+    private ItemSet supplied(OrganisationId brand, BatchItems items) {
+        ItemStateRun.Span span = new ItemStateRun.Span(
                 items.ranges().ranges().getFirst().first(), items.ranges().last());
-        return Pieces.of(
+        return ItemSet.of(
                         items.batch(), databases.readOnly(brand, () -> supplyLinkQueries.supplied(items.batch(), span)))
-                .and(Pieces.ofItems(List.of(items)));
+                .and(ItemSet.ofItems(List.of(items)));
     }
 }

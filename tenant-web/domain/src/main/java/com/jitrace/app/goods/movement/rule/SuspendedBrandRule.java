@@ -2,7 +2,7 @@ package com.jitrace.app.goods.movement.rule;
 
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.suspension.Suspension;
 import com.jitrace.app.organisation.suspension.SuspensionQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -30,11 +30,11 @@ class SuspendedBrandRule implements MovementRule {
     }
 
     @Override
-    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+    public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
         boolean suspended = movement.shares().stream()
                 .map(share -> share.party().tenant())
                 .distinct()
                 .anyMatch(brand -> databases.readOnly(brand, suspensionQueries::isInForce));
-        return suspended ? List.of(new Refusal("", Suspension.REFUSAL)) : List.of();
+        return suspended ? List.of(new MovementRefusal("", Suspension.REFUSAL)) : List.of();
     }
 }

@@ -4,11 +4,11 @@ import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.movement.StaleRefusalChecker;
 import com.jitrace.app.goods.outcome.BlockedGoods;
-import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -42,8 +42,8 @@ class UnfinishedRule implements MovementRule {
     }
 
     @Override
-    public List<Refusal> refusals(OrganisationId self, Movement movement) {
-        if (movement.shares().stream().noneMatch(BrandShare::own)) {
+    public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
+        if (movement.shares().stream().noneMatch(SelectionBrandShare::own)) {
             return List.of();
         }
         return BlockedGoods.refusals(staleRefusalChecker.confirmed(self, () -> among(movement)));
@@ -51,8 +51,8 @@ class UnfinishedRule implements MovementRule {
 
     private List<BlockedGoods> among(Movement movement) {
         Map<String, BitSet> named = new TreeMap<>();
-        for (BrandShare share :
-                movement.shares().stream().filter(BrandShare::own).toList()) {
+        for (SelectionBrandShare share :
+                movement.shares().stream().filter(SelectionBrandShare::own).toList()) {
             share.items()
                     .forEach(some -> some.ranges()
                             .ranges()
@@ -64,14 +64,14 @@ class UnfinishedRule implements MovementRule {
                         .among(
                                 movement.act(),
                                 batch.getKey(),
-                                new Run.Span(
+                                new ItemStateRun.Span(
                                         batch.getValue().nextSetBit(0),
                                         batch.getValue().length() - 1))
                         .entrySet()
                         .stream()
                         .filter(one -> batch.getValue().get(one.getKey()))
                         .map(one -> BlockedGoods.of(
-                                one.getValue(), NamedGoods.items(batch.getKey(), one.getKey(), one.getKey()), "")))
+                                one.getValue(), ItemRangeOrUnit.items(batch.getKey(), one.getKey(), one.getKey()), "")))
                 .toList();
     }
 }

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.movement.rule;
 
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.Act;
@@ -28,10 +28,10 @@ class WithdrawnProductRule implements MovementRule {
     }
 
     @Override
-    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+    public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
 
         return databases.inTransaction(self, () -> movementRuleQueries.withdrawnNames(movement)).stream()
-                .map(name -> new Refusal("", "product.is-withdrawn").withArguments(name))
+                .map(name -> new MovementRefusal("", "product.is-withdrawn").withArguments(name))
                 .toList();
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.movement.step;
 
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.unit.UnitNumber;
@@ -40,9 +40,9 @@ public sealed interface Action {
      * @param lot its printed label
      * @param days as the door has read them. The lot gets those that it lacks, and the step is refused if it has another expiry.
      */
-    record Release(Optional<String> lot, LotDays days) implements Action {
+    record Release(Optional<String> lot, LotDates days) implements Action {
         /** @param lot or "" */
-        public static Release of(String lot, LotDays days) {
+        public static Release of(String lot, LotDates days) {
             return new Release(Optional.of(lot).filter(label -> !label.isEmpty()), days);
         }
     }

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.movement.step;
 
 import com.jitrace.app.table.CellFormat;
-import com.jitrace.app.text.WrittenTime;
+import com.jitrace.app.text.DateTimeInput;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class EventTime {
 
     /** What a cell can mean, in milliseconds. Of two meanings at most one is recent, since they lie weeks apart. */
     public static List<Long> meanings(String cell, ZoneId zone, long now) {
-        return WrittenTime.meanings(DAYS.matcher(cell).matches() ? CellFormat.date(Double.parseDouble(cell)) : cell)
+        return DateTimeInput.meanings(DAYS.matcher(cell).matches() ? CellFormat.date(Double.parseDouble(cell)) : cell)
                 .stream()
                 .map(time -> time.millis(zone, now))
                 .toList();

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.movement.step;
 
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.chain.entry.BatchItems;
@@ -12,7 +12,7 @@ public interface ManufacturerSupplies {
     boolean hasApprovedSources(Party supplier);
 
     /** Call it outside transactions. */
-    List<Refusal> refusals(Action.Supply supply, PlaceInput where, List<BatchItems> items);
+    List<MovementRefusal> refusals(Action.Supply supply, PlaceInput where, List<BatchItems> items);
 
     /** @param sale the rows of the outbox that this transaction has written */
     void begin(Action.Supply supply, PlaceInput where, List<BatchItems> items, List<Long> sale);

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.movement.step;
 
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Limits;
 import java.util.Comparator;
@@ -21,7 +21,7 @@ import java.util.function.ToIntFunction;
 public record Step(
         int row,
         Action action,
-        Selection goods,
+        GoodsSelection goods,
         Optional<PlaceInput> where,
         Optional<Long> at,
         Map<String, String> values) {
@@ -34,7 +34,7 @@ public record Step(
     }
 
     /** It happens now, and has no values. */
-    public Step(int row, Action action, Selection goods, Optional<PlaceInput> where) {
+    public Step(int row, Action action, GoodsSelection goods, Optional<PlaceInput> where) {
         this(row, action, goods, where, Optional.empty(), Map.of());
     }
 

@@ -14,7 +14,7 @@
  *   <li>{@code StepResolver} reads the state of all named goods once and applies the organisation's pending records.
  *       The result, {@code ExpectedGoods}, stays in memory.
  *   <li>{@code StepChecker} divides the list into rounds: consecutive steps of one act that share no goods.
- *   <li>{@code StepJudge} asks the {@code MovementRule} beans about a round in stages: route, authorisation, custody,
+ *   <li>{@code StepRuleEvaluator} asks the {@code MovementRule} beans about a round in stages: route, authorisation, custody,
  *       condition, packs. Similar steps are asked about together.
  *   <li>The accepted steps become entries. These are applied to {@code ExpectedGoods}, so the next round meets the
  *       goods as they will be. Rules find the earlier steps in {@code StepInput.earlier}.

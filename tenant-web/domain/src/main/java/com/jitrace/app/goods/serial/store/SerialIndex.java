@@ -10,12 +10,12 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.QueryCache;
+import com.jitrace.app.sync.readmodel.ItemRunBuffer;
+import com.jitrace.app.sync.readmodel.ItemRunTable;
+import com.jitrace.app.sync.readmodel.ItemRunTableRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.RunTable;
-import com.jitrace.app.sync.readmodel.RunTableRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -47,7 +47,7 @@ public class SerialIndex {
     private final SerialAdoptionRepository serialAdoptionRepository;
     private final SerialIndexRepository serialIndexRepository;
     private final SupplyLinkQueries supplyLinkQueries;
-    private final RunTableRepository runTableRepository;
+    private final ItemRunTableRepository itemRunTableRepository;
 
     @Inject
     SerialIndex(
@@ -60,7 +60,7 @@ public class SerialIndex {
             SerialAdoptionRepository serialAdoptionRepository,
             SerialIndexRepository serialIndexRepository,
             SupplyLinkQueries supplyLinkQueries,
-            RunTableRepository runTableRepository) {
+            ItemRunTableRepository itemRunTableRepository) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.serialTextReader = serialTextReader;
@@ -70,7 +70,7 @@ public class SerialIndex {
         this.serialAdoptionRepository = serialAdoptionRepository;
         this.serialIndexRepository = serialIndexRepository;
         this.supplyLinkQueries = supplyLinkQueries;
-        this.runTableRepository = runTableRepository;
+        this.itemRunTableRepository = itemRunTableRepository;
     }
 
     /** Empty for a batch without serials; in a session on its brand's database. */
@@ -258,8 +258,9 @@ public class SerialIndex {
     }
 
     private Set<SerialIndexRepository.Bound> withStatus(List<SerialIndexRepository.Bound> items, String status) {
-        RunBuffer runs = runTableRepository.buffer(RunTable.READ_MODEL);
-        Function<SerialIndexRepository.Bound, Run.Span> span = one -> new Run.Span(one.index(), one.index());
+        ItemRunBuffer runs = itemRunTableRepository.buffer(ItemRunTable.READ_MODEL);
+        Function<SerialIndexRepository.Bound, ItemStateRun.Span> span =
+                one -> new ItemStateRun.Span(one.index(), one.index());
         items.stream()
                 .collect(Collectors.groupingBy(
                         SerialIndexRepository.Bound::ref, Collectors.mapping(span, Collectors.toList())))

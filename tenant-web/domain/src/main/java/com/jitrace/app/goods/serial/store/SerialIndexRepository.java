@@ -45,15 +45,15 @@ public class SerialIndexRepository {
     }
 
     /** Repeatable. It inserts in the order of the key, so that each page of the table is written once, and stops at the first duplicate. */
-    public Optional<Duplicate> add(SerialAdoption adoption, List<IndexEntry> entries) {
-        List<IndexEntry> sorted = entries.stream().sorted().toList();
+    public Optional<Duplicate> add(SerialAdoption adoption, List<SerialIndexEntry> entries) {
+        List<SerialIndexEntry> sorted = entries.stream().sorted().toList();
         for (int at = 1; at < sorted.size(); at++) {
             if (sorted.get(at).hasHashOf(sorted.get(at - 1))) {
                 return Optional.of(new Duplicate(
                         sorted.get(at).item(), Optional.of(sorted.get(at - 1).item())));
             }
         }
-        for (List<IndexEntry> some : portions(sorted)) {
+        for (List<SerialIndexEntry> some : portions(sorted)) {
             insert("INSERT IGNORE", adoption, some);
             if (Sql.of("SELECT ROW_COUNT()").number(session) != some.size()) {
                 Optional<Duplicate> taken = takenByOthers(adoption, some);
@@ -66,7 +66,7 @@ public class SerialIndexRepository {
         return Optional.empty();
     }
 
-    private void insert(String verb, SerialAdoption adoption, List<IndexEntry> some) {
+    private void insert(String verb, SerialAdoption adoption, List<SerialIndexEntry> some) {
         long gtin = scope(adoption.serial(""));
         Sql.of(
                         verb + " INTO serial_index (hash, gtin, ref, item_index) VALUES (?)"
@@ -77,13 +77,13 @@ public class SerialIndexRepository {
                 .execute(session);
     }
 
-    private Optional<Duplicate> takenByOthers(SerialAdoption adoption, List<IndexEntry> some) {
+    private Optional<Duplicate> takenByOthers(SerialAdoption adoption, List<SerialIndexEntry> some) {
         return Sql.of(
                         "SELECT i.hash FROM serial_index i STRAIGHT_JOIN serial_adoption a ON a.ref = i.ref WHERE i.hash IN (?) AND i.gtin = ? AND i.ref <> ? AND a.state <> 'GIVEN_UP' LIMIT 1 FOR UPDATE",
-                        some.stream().map(IndexEntry::hash).toList(),
+                        some.stream().map(SerialIndexEntry::hash).toList(),
                         scope(adoption.serial("")),
                         adoption.ref())
-                .first(session, row -> IndexEntry.of(row.getBytes("hash"), 0))
+                .first(session, row -> SerialIndexEntry.of(row.getBytes("hash"), 0))
                 .flatMap(taken -> some.stream().filter(taken::hasHashOf).findFirst())
                 .map(one -> new Duplicate(one.item(), Optional.empty()));
     }
@@ -99,11 +99,11 @@ public class SerialIndexRepository {
         Function<String, byte[]> hasher = secret.hasher();
         List<Bound> found = new ArrayList<>();
         for (List<PrintedSerial> some : portions(List.copyOf(serials))) {
-            Map<IndexEntry, String> texts = new HashMap<>();
-            some.forEach(one -> texts.put(IndexEntry.of(hasher.apply(one.text()), 0), one.text()));
+            Map<SerialIndexEntry, String> texts = new HashMap<>();
+            some.forEach(one -> texts.put(SerialIndexEntry.of(hasher.apply(one.text()), 0), one.text()));
             Sql wanted = Sql.of(
                             "i.hash IN (?)",
-                            texts.keySet().stream().map(IndexEntry::hash).toList())
+                            texts.keySet().stream().map(SerialIndexEntry::hash).toList())
                     .andIf(
                             some.stream().allMatch(PrintedSerial::hasGtin),
                             "i.gtin IN (?)",
@@ -119,7 +119,8 @@ public class SerialIndexRepository {
                             row -> new Bound(
                                     new PrintedSerial(
                                             row.getString("printed_gtin"),
-                                            Objects.requireNonNull(texts.get(IndexEntry.of(row.getBytes("hash"), 0)))),
+                                            Objects.requireNonNull(
+                                                    texts.get(SerialIndexEntry.of(row.getBytes("hash"), 0)))),
                                     row.getString("ref"),
                                     row.getInt("item_index"),
                                     row.getString("product_id"),

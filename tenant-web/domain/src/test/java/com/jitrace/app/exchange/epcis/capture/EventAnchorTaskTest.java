@@ -6,7 +6,7 @@ import com.jitrace.app.exchange.epcis.work.EpcisTask;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
@@ -41,7 +41,7 @@ class EventAnchorTaskTest {
         runUntilIdle(new EventAnchorTask(
                 application.the(UnitOfWork.class),
                 application.the(CaptureSenderContext.class),
-                new NoteSignerFinder(application.the(OrganisationDirectory.class), new ChainRules(3)),
+                new NoteSignerFinder(application.the(OrganisationDirectory.class), new ChainRulesVersion(3)),
                 application.the(Outbox.class),
                 application.the(CaptureFinisher.class),
                 application.the(EpcisAnchorRepository.class),

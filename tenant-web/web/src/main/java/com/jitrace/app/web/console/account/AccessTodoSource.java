@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.account;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.PasswordResetService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.grantor.UnconfirmedAccessFinder;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
@@ -33,7 +33,7 @@ class AccessTodoSource implements TodoSource {
     }
 
     @Override
-    public List<Todo> forPerson(SignedIn who) {
+    public List<Todo> forPerson(SignedInUser who) {
         if (who.has(Role.OPERATOR)) {
             return passwordResetService.toConfirm().stream()
                     .map(link -> new Todo(

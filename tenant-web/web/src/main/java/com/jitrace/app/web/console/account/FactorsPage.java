@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.account;
 import com.google.zxing.WriterException;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.factor.PasskeySite;
+import com.jitrace.app.organisation.factor.PasskeyRelyingParty;
 import com.jitrace.app.organisation.factor.PasskeyVerifier;
 import com.jitrace.app.organisation.factor.SecondFactor;
 import com.jitrace.app.organisation.factor.SecondFactorService;
@@ -80,7 +80,7 @@ public class FactorsPage {
         return RequestOrigin.current().factorDue() && !own().isEmpty() && recoveryCodes.isEmpty();
     }
 
-    public PasskeySite site() {
+    public PasskeyRelyingParty site() {
         return passkeyVerifier.site();
     }
 

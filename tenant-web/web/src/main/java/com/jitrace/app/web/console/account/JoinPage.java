@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The page of an invitation's link, where the invited person chooses a password. */
 @Named
 @RequestScoped
-public class JoinPage extends LinkForm {
+public class JoinPage extends PasswordLinkForm {
     private final InvitationService invitationService;
 
     @Inject

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.account;
 
 import com.jitrace.app.leaving.DataExportService;
 import com.jitrace.app.leaving.OrganisationEndService;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.web.console.layout.PageAddress;
@@ -43,7 +43,7 @@ public class LeavingPage implements TodoSource {
     }
 
     @Override
-    public List<Todo> forPerson(SignedIn who) {
+    public List<Todo> forPerson(SignedInUser who) {
         String end = end();
         String page = "/console/leaving.xhtml";
         return end.isEmpty()

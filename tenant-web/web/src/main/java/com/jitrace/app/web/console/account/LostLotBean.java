@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.account;
 
 import com.jitrace.app.restore.LostLotNamingService;
-import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -13,21 +13,22 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class LostLotBean {
     private final LostLotNamingService lostLotNamingService;
-    private final ListMessages messages;
+    private final SaveResultMessages saveResultMessages;
     private final PageAddress pageAddress;
     private String lot = "";
     private String expires = "";
     private boolean neverExpires;
 
     @Inject
-    LostLotBean(LostLotNamingService lostLotNamingService, ListMessages messages, PageAddress pageAddress) {
+    LostLotBean(
+            LostLotNamingService lostLotNamingService, SaveResultMessages saveResultMessages, PageAddress pageAddress) {
         this.lostLotNamingService = lostLotNamingService;
-        this.messages = messages;
+        this.saveResultMessages = saveResultMessages;
         this.pageAddress = pageAddress;
     }
 
     public @Nullable String name() {
-        return messages.tell(
+        return saveResultMessages.tell(
                 "restore",
                 "restore.lot-named",
                 lostLotNamingService.name(

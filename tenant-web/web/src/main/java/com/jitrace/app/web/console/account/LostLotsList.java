@@ -3,10 +3,10 @@ package com.jitrace.app.web.console.account;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.restore.LostLotService;
 import com.jitrace.app.sync.release.UnnamedLotQueries;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
@@ -52,7 +52,7 @@ public class LostLotsList implements TodoSource {
     }
 
     @Override
-    public List<Todo> forPerson(SignedIn who) {
+    public List<Todo> forPerson(SignedInUser who) {
         return concerns(who) && !page.isOpen() && lostLotService.anyToName()
                 ? List.of(new Todo(shell.say("restore.task.lots"), "/console/restore.xhtml"))
                 : List.of();
@@ -80,7 +80,7 @@ public class LostLotsList implements TodoSource {
                 .orElse("");
     }
 
-    private boolean concerns(SignedIn who) {
+    private boolean concerns(SignedInUser who) {
         return who.has(Role.BRAND_ADMIN) && !page.restores().isEmpty();
     }
 
@@ -106,7 +106,7 @@ public class LostLotsList implements TodoSource {
         int shown = ranges.getFirst().lotRecalled() ? ranges.size() : RANGES_SHOWN_MAX;
         return ranges.stream()
                 .limit(shown)
-                .map(range -> new ItemNumbers(range.ref(), range.firstIndex(), range.lastIndex()).in(shell.text()))
+                .map(range -> new ItemNumberRange(range.ref(), range.firstIndex(), range.lastIndex()).in(shell.text()))
                 .collect(Collectors.joining(", ", "", ranges.size() > shown ? " …" : ""));
     }
 }

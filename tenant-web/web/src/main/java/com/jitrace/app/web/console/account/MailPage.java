@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.account;
 
+import com.jitrace.app.organisation.account.AccountMailSettings;
 import com.jitrace.app.organisation.account.MailPreferenceService;
-import com.jitrace.app.organisation.account.Mailbox;
 import com.jitrace.app.organisation.mail.MailQueue;
 import com.jitrace.app.organisation.mail.MailRecipient;
 import com.jitrace.app.organisation.mail.QueuedMail;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public class MailPage {
     private String address = "";
     private String password = "";
-    private @Nullable Mailbox box;
+    private @Nullable AccountMailSettings box;
 
     private final MailPreferenceService mailPreferenceService;
     private final MailQueue queue;
@@ -50,23 +50,23 @@ public class MailPage {
         return queue.isOpen();
     }
 
-    public Mailbox box() {
+    public AccountMailSettings box() {
         if (box == null) {
             box = mailPreferenceService.own();
         }
         return box;
     }
 
-    public List<Mailbox.Topic> topics() {
-        return Stream.of(Mailbox.Topic.values())
-                .filter(topic -> topic != Mailbox.Topic.MONTHLY || navigation.allows("products"))
+    public List<AccountMailSettings.Topic> topics() {
+        return Stream.of(AccountMailSettings.Topic.values())
+                .filter(topic -> topic != AccountMailSettings.Topic.MONTHLY || navigation.allows("products"))
                 .toList();
     }
 
-    public List<Mailbox.Pace> paces(Mailbox.Topic topic) {
-        return topic == Mailbox.Topic.MONTHLY
-                ? List.of(Mailbox.Pace.AT_ONCE, Mailbox.Pace.NEVER)
-                : List.of(Mailbox.Pace.values());
+    public List<AccountMailSettings.Pace> paces(AccountMailSettings.Topic topic) {
+        return topic == AccountMailSettings.Topic.MONTHLY
+                ? List.of(AccountMailSettings.Pace.AT_ONCE, AccountMailSettings.Pace.NEVER)
+                : List.of(AccountMailSettings.Pace.values());
     }
 
     public List<QueuedMail> undelivered() {

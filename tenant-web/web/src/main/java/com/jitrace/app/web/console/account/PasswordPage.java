@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** The page of a link for a lost password. */
 @Named
 @RequestScoped
-public class PasswordPage extends LinkForm {
+public class PasswordPage extends PasswordLinkForm {
     private final PasswordLinkService passwordLinkService;
 
     @Inject

@@ -2,10 +2,10 @@ package com.jitrace.app.web.console.account;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.signon.AllowedIdentityProviders;
 import com.jitrace.app.organisation.signon.IdentityProvider;
 import com.jitrace.app.organisation.signon.IdentityProviderException;
-import com.jitrace.app.organisation.signon.ProviderKind;
-import com.jitrace.app.organisation.signon.SignOnSettings;
+import com.jitrace.app.organisation.signon.IdentityProviderKind;
 import com.jitrace.app.organisation.signon.SignOnSettingsService;
 import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class ProviderPage {
     private @Nullable Optional<IdentityProvider> present;
-    private @Nullable ProviderKind kind;
+    private @Nullable IdentityProviderKind kind;
 
     private final SignOnSettingsService signOnSettingsService;
-    private final SignOnSettings settings;
+    private final AllowedIdentityProviders settings;
     private final CurrentUser user;
     private final PageAddress pageAddress;
     private final Shell shell;
@@ -38,7 +38,7 @@ public class ProviderPage {
     @Inject
     ProviderPage(
             SignOnSettingsService signOnSettingsService,
-            SignOnSettings settings,
+            AllowedIdentityProviders settings,
             CurrentUser user,
             PageAddress pageAddress,
             Shell shell) {
@@ -84,15 +84,15 @@ public class ProviderPage {
         return signOnSettingsService.isSuspended();
     }
 
-    public List<ProviderKind> kinds() {
-        return List.of(ProviderKind.values());
+    public List<IdentityProviderKind> kinds() {
+        return List.of(IdentityProviderKind.values());
     }
 
-    public ProviderKind getKind() {
-        return kind != null ? kind : present().map(IdentityProvider::kind).orElse(ProviderKind.OTHER);
+    public IdentityProviderKind getKind() {
+        return kind != null ? kind : present().map(IdentityProvider::kind).orElse(IdentityProviderKind.OTHER);
     }
 
-    public void setKind(@Nullable ProviderKind kind) {
+    public void setKind(@Nullable IdentityProviderKind kind) {
         this.kind = kind;
     }
 
@@ -110,7 +110,7 @@ public class ProviderPage {
             return pageAddress.text(field);
         }
         IdentityProvider shown = present()
-                .orElseGet(() -> new IdentityProvider(ProviderKind.OTHER, "", "", "", "profile", "", Map.of()));
+                .orElseGet(() -> new IdentityProvider(IdentityProviderKind.OTHER, "", "", "", "profile", "", Map.of()));
         return switch (field) {
             case "issuer" -> shown.issuer();
             case "client" -> shown.clientId();

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.account;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.restore.LostRecord;
 import com.jitrace.app.restore.RestoreNoticeService;
 import com.jitrace.app.restore.RestoreReviewService;
@@ -48,7 +48,7 @@ public class RestorePage implements TodoSource {
     }
 
     @Override
-    public List<Todo> forPerson(SignedIn who) {
+    public List<Todo> forPerson(SignedInUser who) {
         String task = who.has(Role.BRAND_ADMIN) ? "restore.task.brand" : "restore.task";
         return isOpen() ? List.of(new Todo(shell.say(task), "/console/restore.xhtml", true)) : List.of();
     }
@@ -95,7 +95,7 @@ public class RestorePage implements TodoSource {
 
     /** The topics of the checklist for this person, the most urgent first. */
     public List<String> checks() {
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         List<String> all = new ArrayList<>();
         if (who.has(Role.BRAND_ADMIN)) {
             all.addAll(

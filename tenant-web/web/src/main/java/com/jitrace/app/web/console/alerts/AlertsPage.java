@@ -6,7 +6,7 @@ import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertQueries;
 import com.jitrace.app.channel.alert.AlertWording;
 import com.jitrace.app.organisation.account.AccountService;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.web.console.insight.FilterOption;
 import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
@@ -131,7 +131,10 @@ public class AlertsPage {
                 ? ""
                 : assignees.computeIfAbsent(
                         alert.assignee(),
-                        id -> accountService.byId(id).map(SignedIn::displayName).orElse(""));
+                        id -> accountService
+                                .byId(id)
+                                .map(SignedInUser::displayName)
+                                .orElse(""));
         return new AlertLine(alert, new AlertWording(alert, shell.text()), assignee);
     }
 

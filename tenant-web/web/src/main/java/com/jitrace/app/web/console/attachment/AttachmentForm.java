@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.attachment;
 
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.supply.attachment.AttachmentRequest;
 import com.jitrace.app.web.console.input.UploadedFormFile;
 import java.util.List;
@@ -35,7 +35,7 @@ public final class AttachmentForm {
                 kind,
                 hash,
                 name,
-                codes.isEmpty() ? List.of() : Selection.Codes.of(codes).typed(),
+                codes.isEmpty() ? List.of() : GoodsSelection.Codes.of(codes).typed(),
                 gtin,
                 lot,
                 heat,

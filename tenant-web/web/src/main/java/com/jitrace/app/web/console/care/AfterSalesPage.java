@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.care;
 
-import com.jitrace.app.consumer.service.CareRefusal;
+import com.jitrace.app.consumer.service.AfterSalesRefusal;
 import com.jitrace.app.consumer.service.WarrantyService;
 import com.jitrace.app.consumer.service.WorkshopService;
 import com.jitrace.app.web.console.layout.Shell;
@@ -57,7 +57,7 @@ public class AfterSalesPage {
                 ? told(
                         warrantyService.offer(product, Integer.parseInt(months.strip()), terms),
                         "aftersales.warranty-set")
-                : shell.refuseAt("months", shell.say(CareRefusal.MONTHS.textKey()));
+                : shell.refuseAt("months", shell.say(AfterSalesRefusal.MONTHS.textKey()));
     }
 
     public @Nullable String appoint() {
@@ -68,7 +68,7 @@ public class AfterSalesPage {
         return told(workshopService.dismiss(party), "aftersales.dismissed");
     }
 
-    private @Nullable String told(Optional<CareRefusal> refusal, String done) {
+    private @Nullable String told(Optional<AfterSalesRefusal> refusal, String done) {
         return refusal.isPresent() ? shell.refuse(shell.say(refusal.get().textKey())) : shell.go("aftersales", done);
     }
 

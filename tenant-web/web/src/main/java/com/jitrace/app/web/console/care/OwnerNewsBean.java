@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.care;
 
 import com.jitrace.app.consumer.message.BrandNews;
 import com.jitrace.app.consumer.message.BrandNewsService;
-import com.jitrace.app.consumer.service.CareRefusal;
+import com.jitrace.app.consumer.service.AfterSalesRefusal;
 import com.jitrace.app.text.Languages;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -42,7 +42,7 @@ public class OwnerNewsBean {
     }
 
     public @Nullable String send() {
-        Optional<CareRefusal> refusal = brandNewsService.send(new BrandNewsService.NewsDraft(
+        Optional<AfterSalesRefusal> refusal = brandNewsService.send(new BrandNewsService.NewsDraft(
                 Optional.of(product).filter(id -> !id.isEmpty()), Languages.ofConsumer(language), title, text));
         return refusal.isPresent()
                 ? shell.refuse(shell.say(refusal.get().textKey()))

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.care;
 
-import com.jitrace.app.consumer.service.CareRefusal;
+import com.jitrace.app.consumer.service.AfterSalesRefusal;
 import com.jitrace.app.consumer.service.ReplacementRecorder;
 import com.jitrace.app.consumer.service.ServiceBookService;
 import com.jitrace.app.consumer.service.ServiceBookViewService;
@@ -132,7 +132,7 @@ public class ServicePage {
         try {
             when = LocalDate.parse(day);
         } catch (DateTimeParseException e) {
-            return shell.refuseAt("day", shell.say(CareRefusal.DAY.textKey()));
+            return shell.refuseAt("day", shell.say(AfterSalesRefusal.DAY.textKey()));
         }
         return told(
                 serviceBookService.write(pageAddress.text("code"), ServiceEntry.ServiceKind.valueOf(kind), when, words),
@@ -143,7 +143,7 @@ public class ServicePage {
         return told(serviceBookService.withdraw(pageAddress.text("code"), id), "service.withdrawn");
     }
 
-    private @Nullable String told(Optional<CareRefusal> refusal, String done) {
+    private @Nullable String told(Optional<AfterSalesRefusal> refusal, String done) {
         return refusal.isPresent()
                 ? shell.refuse(shell.say(refusal.get().textKey()))
                 : shell.go("service?code=" + pageAddress.encoded(pageAddress.text("code")), done);

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.care;
 
-import com.jitrace.app.consumer.service.CareRefusal;
+import com.jitrace.app.consumer.service.AfterSalesRefusal;
 import com.jitrace.app.consumer.service.WorkshopSaleService;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
@@ -43,9 +43,9 @@ public class WorkshopSaleBean {
         } else if (place.where().isEmpty()) {
             return shell.refuseAt("region", shell.say("goods.no-region"));
         } else if (day.isEmpty()) {
-            return shell.refuseAt("sold-on", shell.say(CareRefusal.SALE_DAY.textKey()));
+            return shell.refuseAt("sold-on", shell.say(AfterSalesRefusal.SALE_DAY.textKey()));
         }
-        Optional<CareRefusal> refusal =
+        Optional<AfterSalesRefusal> refusal =
                 sales.report(pageAddress.text("code"), place.where().orElseThrow(), LocalDate.parse(day));
         return refusal.isPresent()
                 ? shell.refuse(shell.say(refusal.get().textKey()))

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.cases;
 
 import com.jitrace.app.channel.question.QuestionAnswerService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
@@ -24,7 +24,7 @@ class BrandQuestionTodoSource implements TodoSource {
     }
 
     @Override
-    public List<Todo> forPerson(SignedIn who) {
+    public List<Todo> forPerson(SignedInUser who) {
         if (!who.has(Role.DISTRIBUTOR) && !who.has(Role.SUPPLIER)) {
             return List.of();
         }

@@ -6,12 +6,12 @@ import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertWording;
 import com.jitrace.app.channel.casefacts.CaseFactQueries;
 import com.jitrace.app.channel.casefacts.CaseItems;
-import com.jitrace.app.channel.casefacts.DayChecks;
-import com.jitrace.app.channel.casework.CaseEntry;
+import com.jitrace.app.channel.casefacts.DailyCheckCount;
 import com.jitrace.app.channel.casework.CaseFile;
 import com.jitrace.app.channel.casework.CaseStepResult;
+import com.jitrace.app.channel.casework.CaseTimelineEntry;
 import com.jitrace.app.channel.casework.CaseViewService;
-import com.jitrace.app.channel.evidence.EvidenceChoice;
+import com.jitrace.app.channel.evidence.EvidencePdfOptions;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportStatus;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -20,7 +20,7 @@ import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
-import com.jitrace.app.web.console.list.ListAddress;
+import com.jitrace.app.web.console.list.ListUrlState;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -41,7 +41,7 @@ public class CasePage {
     private @Nullable Optional<CaseFile> file;
     private @Nullable CaseItems items;
     private @Nullable String territory;
-    private @Nullable List<DayChecks> checks;
+    private @Nullable List<DailyCheckCount> checks;
     private @Nullable ListRows<ProblemReport> reports;
 
     @Inject
@@ -122,7 +122,7 @@ public class CasePage {
         return items;
     }
 
-    public List<DayChecks> checks() {
+    public List<DailyCheckCount> checks() {
         if (checks == null) {
             checks = caseViewService.of(id(), CaseFactQueries::checks).orElseThrow();
         }
@@ -145,7 +145,7 @@ public class CasePage {
     public ListRows<ProblemReport> reports() {
         if (reports == null) {
             reports = caseViewService
-                    .page(id(), tab().equals("reports") ? ListAddress.mainQuery(pageAddress) : ListQuery.FIRST_PAGE)
+                    .page(id(), tab().equals("reports") ? ListUrlState.mainQuery(pageAddress) : ListQuery.FIRST_PAGE)
                     .orElseThrow();
         }
         return reports;
@@ -153,7 +153,7 @@ public class CasePage {
 
     /** Those of the shown page, of which the user chooses some for the PDF. */
     public List<ProblemReport> printableReports() {
-        return reports().rows().stream().limit(EvidenceChoice.REPORTS_MAX).toList();
+        return reports().rows().stream().limit(EvidencePdfOptions.REPORTS_MAX).toList();
     }
 
     public boolean hasOpenReports() {
@@ -166,7 +166,7 @@ public class CasePage {
     }
 
     /** Newest first. */
-    public List<CaseEntry> timeline() {
+    public List<CaseTimelineEntry> timeline() {
         return List.copyOf(file().entries().reversed());
     }
 

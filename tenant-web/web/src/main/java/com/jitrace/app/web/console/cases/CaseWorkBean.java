@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.cases;
 import com.jitrace.app.channel.casework.CaseworkService;
 import com.jitrace.app.goods.media.PictureService;
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.web.console.input.UploadedFormFile;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -34,7 +34,7 @@ public class CaseWorkBean {
         this.user = user;
     }
 
-    public List<SignedIn> colleagues() {
+    public List<SignedInUser> colleagues() {
         return caseworkService.colleagues();
     }
 

@@ -1,14 +1,14 @@
 package com.jitrace.app.web.console.cases;
 
 import com.jitrace.app.channel.alert.AlertWording;
-import com.jitrace.app.channel.casefacts.DayChecks;
+import com.jitrace.app.channel.casefacts.DailyCheckCount;
 import com.jitrace.app.channel.casework.CaseDecisionService;
 import com.jitrace.app.channel.casework.CaseStepResult;
 import com.jitrace.app.channel.casework.CodeCheckViewService;
-import com.jitrace.app.consumer.scananalysis.CodeMark;
+import com.jitrace.app.consumer.scananalysis.CodeCopyMark;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -48,7 +48,7 @@ public class CodeMarkBean {
 
     private Optional<CodeCheckViewService.CodeChecks> found() {
         if (code == null) {
-            SignedIn who = user.required();
+            SignedInUser who = user.required();
             code = who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER)
                     ? codeCheckViewService.find(pageAddress.text("code"))
                     : Optional.empty();
@@ -64,7 +64,7 @@ public class CodeMarkBean {
         return found().orElseThrow().history().mark().name();
     }
 
-    public List<DayChecks> checks() {
+    public List<DailyCheckCount> checks() {
         return found().orElseThrow().days();
     }
 
@@ -75,14 +75,14 @@ public class CodeMarkBean {
     }
 
     public List<String> choices() {
-        return Stream.of(CodeMark.COPIED, CodeMark.SHOWN_IN_PUBLIC, CodeMark.EXPLAINED, CodeMark.NONE)
-                .map(CodeMark::name)
-                .filter(choice -> !choice.equals(CodeMark.NONE.name()) || !choice.equals(mark()))
+        return Stream.of(CodeCopyMark.COPIED, CodeCopyMark.SHOWN_IN_PUBLIC, CodeCopyMark.EXPLAINED, CodeCopyMark.NONE)
+                .map(CodeCopyMark::name)
+                .filter(choice -> !choice.equals(CodeCopyMark.NONE.name()) || !choice.equals(mark()))
                 .toList();
     }
 
     public @Nullable String save() {
-        CaseStepResult outcome = Stream.of(CodeMark.values())
+        CaseStepResult outcome = Stream.of(CodeCopyMark.values())
                 .filter(one -> one.name().equals(pageAddress.text("mark")))
                 .findFirst()
                 .map(mark -> caseDecisionService.mark(pageAddress.text("code"), mark, reason))

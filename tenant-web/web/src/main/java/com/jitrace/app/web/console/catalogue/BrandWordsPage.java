@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.catalogue;
 
+import com.jitrace.app.goods.catalogue.BrandAppearance;
 import com.jitrace.app.goods.catalogue.BrandColour;
-import com.jitrace.app.goods.catalogue.BrandLook;
 import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import com.jitrace.app.goods.catalogue.BrandText;
-import com.jitrace.app.goods.catalogue.PageBlock;
+import com.jitrace.app.goods.catalogue.ItemPageBlock;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
@@ -56,7 +56,7 @@ public class BrandWordsPage {
         greeting = text.greeting();
         care = text.care();
         link = text.link();
-        BrandLook look = brandPresentationService.look();
+        BrandAppearance look = brandPresentationService.look();
         colour = look.colour().hex();
         accent = look.accent().hex();
         territoryHidden = brandPresentationService.hidesTerritories();
@@ -75,8 +75,8 @@ public class BrandWordsPage {
                 .toList();
     }
 
-    public List<PageBlock> blocks() {
-        return List.of(PageBlock.values());
+    public List<ItemPageBlock> blocks() {
+        return List.of(ItemPageBlock.values());
     }
 
     public record Choice(String id, String label) {}

@@ -8,8 +8,8 @@ import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductDraftService;
 import com.jitrace.app.goods.catalogue.ProductDraftService.StaffFields;
-import com.jitrace.app.goods.catalogue.ProductFields;
 import com.jitrace.app.goods.catalogue.ProductForm;
+import com.jitrace.app.goods.catalogue.ProductPackFields;
 import com.jitrace.app.goods.catalogue.ProductService;
 import com.jitrace.app.goods.catalogue.ProductTexts;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -46,13 +46,13 @@ public class ProductPage implements Serializable {
     private ProductService productService;
 
     @Inject
-    private PicturesBean pictures;
+    private ProductPicturesBean pictures;
 
     @Inject
-    private FilesBean files;
+    private ProductFilesBean files;
 
     @Inject
-    private ProductFields fields;
+    private ProductPackFields productPackFields;
 
     @Inject
     private CurrentUser user;
@@ -75,14 +75,14 @@ public class ProductPage implements Serializable {
     private String signs = "";
     private Map<String, @Nullable String> attributes = new TreeMap<>();
     private List<VendorRow> vendors = new ArrayList<>();
-    private List<LinkRow> links = new ArrayList<>();
+    private List<ProductLinkRow> links = new ArrayList<>();
     private List<TranslationRow> translations = TranslationRow.of(Map.of());
 
     /** The GTIN of the draft in the form, or "". */
     private String drafted = "";
 
     private boolean published;
-    private transient @Nullable List<PackForm> forms;
+    private transient @Nullable List<ProductPackForm> forms;
 
     public record TypeChoice(String id, String name) {}
 
@@ -122,7 +122,7 @@ public class ProductPage implements Serializable {
         attributes = new TreeMap<>(sheet.attributes());
         pictures.show(sheet.pictures());
         sheet.vendors().forEach(vendor -> vendors.add(VendorRow.of(vendor)));
-        sheet.links().forEach(link -> links.add(LinkRow.of(link)));
+        sheet.links().forEach(link -> links.add(ProductLinkRow.of(link)));
         files.show(sheet.media());
     }
 
@@ -141,7 +141,7 @@ public class ProductPage implements Serializable {
 
     public void addLink() {
         if (links.size() < ProductData.LINKS_MAX) {
-            links.add(new LinkRow());
+            links.add(new ProductLinkRow());
         }
     }
 
@@ -195,7 +195,7 @@ public class ProductPage implements Serializable {
                 pictures.getHashes(),
                 signs.lines().toList(),
                 vendors.stream().map(VendorRow::draft).toList(),
-                links.stream().map(LinkRow::draft).toList(),
+                links.stream().map(ProductLinkRow::draft).toList(),
                 files.drafts());
         ProductService.Import outcome = use.apply(
                 draft,
@@ -236,21 +236,21 @@ public class ProductPage implements Serializable {
         return where + value + ": " + advice;
     }
 
-    public List<PackForm> industries() {
+    public List<ProductPackForm> industries() {
         if (forms == null) {
-            forms = PackForm.all(fields.offered(), shell.locale());
+            forms = ProductPackForm.all(productPackFields.offered(), shell.locale());
         }
         return forms;
     }
 
     /** A product is of an industry as soon as it has one of its values. */
-    public boolean isOf(PackForm industry) {
+    public boolean isOf(ProductPackForm industry) {
         return industry.attributes().stream().map(AttributeForm::name).anyMatch(filled()::containsKey);
     }
 
     /** Also those of packs that are off or gone. */
     public List<LabelledValue> labelledValues() {
-        return fields.labelled(filled(), shell.text().language());
+        return productPackFields.labelled(filled(), shell.text().language());
     }
 
     private List<AttributeForm> attributes() {
@@ -295,7 +295,7 @@ public class ProductPage implements Serializable {
         return vendors;
     }
 
-    public List<LinkRow> getLinks() {
+    public List<ProductLinkRow> getLinks() {
         return links;
     }
 

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.connection;
 
 import com.jitrace.app.exchange.webhook.ChatSettings;
-import com.jitrace.app.exchange.webhook.LoggedMessage;
 import com.jitrace.app.exchange.webhook.Webhook;
 import com.jitrace.app.exchange.webhook.WebhookAttempt;
+import com.jitrace.app.exchange.webhook.WebhookLogEntry;
 import com.jitrace.app.exchange.webhook.WebhookLogService;
 import com.jitrace.app.exchange.webhook.WebhookResendService;
 import com.jitrace.app.web.console.layout.PageAddress;
@@ -70,10 +70,10 @@ public class ConnectionsPage {
                 : rows().stream().map(WebhookLogService.Listed::webhook).toList();
     }
 
-    public RowSource<LoggedMessage> log() {
+    public RowSource<WebhookLogEntry> log() {
         return query -> webhookLogService.log(
                 pageAddress.text("id"),
-                Stream.of(LoggedMessage.State.values())
+                Stream.of(WebhookLogEntry.State.values())
                         .filter(state -> state.name().equals(pageAddress.text("state")))
                         .findFirst(),
                 query);
@@ -113,9 +113,9 @@ public class ConnectionsPage {
         return webhook.types().isEmpty() ? shell.say("webhook.all-types") : String.join(", ", webhook.types());
     }
 
-    public String next(LoggedMessage message) {
+    public String next(WebhookLogEntry message) {
         return chosen().stream()
-                .filter(webhook -> isOn(webhook) && message.state() == LoggedMessage.State.PENDING)
+                .filter(webhook -> isOn(webhook) && message.state() == WebhookLogEntry.State.PENDING)
                 .map(webhook ->
                         shell.say("webhook.next", shell.minute(Math.max(message.dueAt(), webhook.pausedUntil()))))
                 .findFirst()

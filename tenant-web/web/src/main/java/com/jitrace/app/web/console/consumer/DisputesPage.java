@@ -1,14 +1,14 @@
 package com.jitrace.app.web.console.consumer;
 
+import com.jitrace.app.consumer.dispute.DisputeAction;
 import com.jitrace.app.consumer.dispute.DisputeDecisionService;
-import com.jitrace.app.consumer.dispute.DisputeStep;
-import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.web.console.layout.PageAddress;
@@ -103,20 +103,20 @@ public class DisputesPage implements TodoSource {
     /** @param row the step, a space, and the case's id */
     public @Nullable String decide(String row) {
         String id = row.substring(row.indexOf(' ') + 1);
-        Optional<DisputeStep> step = Stream.of(DisputeStep.values())
+        Optional<DisputeAction> step = Stream.of(DisputeAction.values())
                 .filter(one -> row.startsWith(one + " "))
                 .findFirst();
         if (step.isEmpty()) {
             return shell.refuse(shell.say("m.refused.NOTHING_TO_DO"));
-        } else if (step.get() == DisputeStep.VOID
+        } else if (step.get() == DisputeAction.VOID
                 && pageAddress.text("confirmed-" + id).isEmpty()) {
             return shell.refuse(shell.say("disputes.unconfirmed"));
         }
         return told(disputeDecisionService.decide(id, step.get()), "disputes.done." + step.get());
     }
 
-    private @Nullable String told(OwnerAnswer<?> answer, String done) {
-        return answer instanceof OwnerAnswer.Refused<?> refused
+    private @Nullable String told(OwnerRequestResult<?> answer, String done) {
+        return answer instanceof OwnerRequestResult.Refused<?> refused
                 ? shell.refuse(shell.say(
                         refused.reason() == OwnerRefusal.NO_OWNER
                                 ? "disputes.no-owner"
@@ -125,7 +125,7 @@ public class DisputesPage implements TodoSource {
     }
 
     @Override
-    public List<Todo> forPerson(SignedIn who) {
+    public List<Todo> forPerson(SignedInUser who) {
         long open = who.has(Role.BRAND_ADMIN) ? disputeDecisionService.countOpen() : 0;
         return open == 0
                 ? List.of()

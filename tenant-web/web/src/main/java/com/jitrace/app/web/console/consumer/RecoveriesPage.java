@@ -1,14 +1,14 @@
 package com.jitrace.app.web.console.consumer;
 
-import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.ownership.RecoveryCase;
 import com.jitrace.app.consumer.ownership.RecoveryDecisionService;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
@@ -72,20 +72,20 @@ public class RecoveriesPage implements TodoSource {
         return told(recoveryDecisionService.decide(id, false));
     }
 
-    private @Nullable String told(OwnerAnswer<RecoveryCase.Stage> answer) {
+    private @Nullable String told(OwnerRequestResult<RecoveryCase.Stage> answer) {
         return switch (answer) {
-            case OwnerAnswer.Granted<RecoveryCase.Stage> granted ->
+            case OwnerRequestResult.Granted<RecoveryCase.Stage> granted ->
                 shell.go("recoveries", "recoveries." + granted.value());
-            case OwnerAnswer.Refused<RecoveryCase.Stage> first
+            case OwnerRequestResult.Refused<RecoveryCase.Stage> first
             when first.reason() == OwnerRefusal.SECOND_OPERATOR ->
                 shell.go("recoveries", "m.refused." + first.reason());
-            case OwnerAnswer.Refused<RecoveryCase.Stage> refused ->
+            case OwnerRequestResult.Refused<RecoveryCase.Stage> refused ->
                 shell.refuse(shell.say("m.refused." + refused.reason()));
         };
     }
 
     @Override
-    public List<Todo> forPerson(SignedIn who) {
+    public List<Todo> forPerson(SignedInUser who) {
         long waiting = who.has(Role.BRAND_ADMIN) || who.has(Role.OPERATOR) ? recoveryDecisionService.waiting() : 0;
         return waiting == 0
                 ? List.of()

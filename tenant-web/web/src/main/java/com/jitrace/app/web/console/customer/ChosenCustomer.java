@@ -4,7 +4,7 @@ import com.jitrace.app.governance.customer.CustomerAccount;
 import com.jitrace.app.governance.customer.CustomerAccountService;
 import com.jitrace.app.governance.customer.OpenLicenceRequest;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -19,13 +19,16 @@ public class ChosenCustomer {
     private @Nullable List<CustomerAccount> found;
     private final CustomerAccountService customerAccountService;
     private final PageAddress pageAddress;
-    private final ListMessages messages;
+    private final SaveResultMessages saveResultMessages;
 
     @Inject
-    ChosenCustomer(CustomerAccountService customerAccountService, PageAddress pageAddress, ListMessages messages) {
+    ChosenCustomer(
+            CustomerAccountService customerAccountService,
+            PageAddress pageAddress,
+            SaveResultMessages saveResultMessages) {
         this.customerAccountService = customerAccountService;
         this.pageAddress = pageAddress;
-        this.messages = messages;
+        this.saveResultMessages = saveResultMessages;
     }
 
     public boolean isKnown() {
@@ -47,7 +50,7 @@ public class ChosenCustomer {
     /** Shows this page again with the message, or with the faults. */
     @Nullable
     String tell(String key, List<FieldFault> faults) {
-        return messages.tell("customer?id=" + account().id(), key, faults);
+        return saveResultMessages.tell("customer?id=" + account().id(), key, faults);
     }
 
     private List<CustomerAccount> found() {

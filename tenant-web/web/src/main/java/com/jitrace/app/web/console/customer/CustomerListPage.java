@@ -4,7 +4,7 @@ import com.jitrace.app.governance.customer.CustomerAccount;
 import com.jitrace.app.governance.customer.CustomerAccountService;
 import com.jitrace.app.governance.customer.LicencePlan;
 import com.jitrace.app.governance.customer.LicencePlanService;
-import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.form.SaveResultMessages;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -24,16 +24,16 @@ public class CustomerListPage {
     private String price = "";
     private final CustomerAccountService customerAccountService;
     private final LicencePlanService licencePlanService;
-    private final ListMessages messages;
+    private final SaveResultMessages saveResultMessages;
 
     @Inject
     CustomerListPage(
             CustomerAccountService customerAccountService,
             LicencePlanService licencePlanService,
-            ListMessages messages) {
+            SaveResultMessages saveResultMessages) {
         this.customerAccountService = customerAccountService;
         this.licencePlanService = licencePlanService;
-        this.messages = messages;
+        this.saveResultMessages = saveResultMessages;
     }
 
     /** Those that ask for a licence first. */
@@ -54,12 +54,12 @@ public class CustomerListPage {
     }
 
     public @Nullable String savePlan() {
-        return messages.tell(
+        return saveResultMessages.tell(
                 "customers", "plans.saved", licencePlanService.save(name, whole(codes), whole(days), price));
     }
 
     public @Nullable String deletePlan(String id) {
-        return messages.tell("customers", "plans.deleted", licencePlanService.delete(id));
+        return saveResultMessages.tell("customers", "plans.deleted", licencePlanService.delete(id));
     }
 
     private static long whole(String typed) {

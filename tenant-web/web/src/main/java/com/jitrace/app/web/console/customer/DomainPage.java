@@ -4,7 +4,7 @@ import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.governance.branddomain.BrandDomain;
 import com.jitrace.app.governance.branddomain.BrandDomainService;
 import com.jitrace.app.governance.branddomain.ServedDomainCache;
-import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.form.SaveResultMessages;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -20,18 +20,18 @@ public class DomainPage {
     private final BrandDomainService brandDomainService;
     private final ServedDomainCache servedDomainCache;
     private final BaseUrl platform;
-    private final ListMessages messages;
+    private final SaveResultMessages saveResultMessages;
 
     @Inject
     DomainPage(
             BrandDomainService brandDomainService,
             ServedDomainCache servedDomainCache,
             BaseUrl platform,
-            ListMessages messages) {
+            SaveResultMessages saveResultMessages) {
         this.brandDomainService = brandDomainService;
         this.servedDomainCache = servedDomainCache;
         this.platform = platform;
-        this.messages = messages;
+        this.saveResultMessages = saveResultMessages;
     }
 
     public List<BrandDomain> all() {
@@ -58,19 +58,19 @@ public class DomainPage {
     }
 
     public @Nullable String add() {
-        return messages.tell("domain", "domain.added", brandDomainService.add(name));
+        return saveResultMessages.tell("domain", "domain.added", brandDomainService.add(name));
     }
 
     public @Nullable String validate(String domain) {
-        return messages.tell("domain", "domain.validated", brandDomainService.validate(domain));
+        return saveResultMessages.tell("domain", "domain.validated", brandDomainService.validate(domain));
     }
 
     public @Nullable String choose(String domain) {
-        return messages.tell("domain", "domain.chosen", brandDomainService.choose(domain));
+        return saveResultMessages.tell("domain", "domain.chosen", brandDomainService.choose(domain));
     }
 
     public @Nullable String remove(String domain) {
-        return messages.tell("domain", "domain.removed", brandDomainService.remove(domain));
+        return saveResultMessages.tell("domain", "domain.removed", brandDomainService.remove(domain));
     }
 
     public String getName() {

@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.customer;
 
-import com.jitrace.app.governance.legal.LegalKind;
+import com.jitrace.app.governance.legal.LegalPageKind;
 import com.jitrace.app.governance.legal.LegalPageService;
 import com.jitrace.app.governance.legal.LegalText;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -22,18 +22,18 @@ public class LegalEditor {
     private @Nullable String content;
     private final LegalPageService legalPageService;
     private final PageAddress pageAddress;
-    private final ListMessages messages;
+    private final SaveResultMessages saveResultMessages;
 
     @Inject
-    LegalEditor(LegalPageService legalPageService, PageAddress pageAddress, ListMessages messages) {
+    LegalEditor(LegalPageService legalPageService, PageAddress pageAddress, SaveResultMessages saveResultMessages) {
         this.legalPageService = legalPageService;
         this.pageAddress = pageAddress;
-        this.messages = messages;
+        this.saveResultMessages = saveResultMessages;
     }
 
     public List<LegalEntry> entries() {
         List<LegalText> all = legalPageService.all();
-        return Stream.of(LegalKind.values())
+        return Stream.of(LegalPageKind.values())
                 .flatMap(kind -> Language.CONSOLE.stream()
                         .map(language -> new LegalEntry(
                                 kind.id(),
@@ -42,8 +42,8 @@ public class LegalEditor {
                 .toList();
     }
 
-    public LegalKind kind() {
-        return pageAddress.choice("kind", LegalKind.TERMS);
+    public LegalPageKind kind() {
+        return pageAddress.choice("kind", LegalPageKind.TERMS);
     }
 
     public Language language() {
@@ -51,13 +51,13 @@ public class LegalEditor {
     }
 
     public @Nullable String save() {
-        return messages.tell(
+        return saveResultMessages.tell(
                 "legal?kind=" + kind().id() + "&tab=" + language().tag(),
                 "legal.saved",
                 legalPageService.publish(kind(), language(), getContent()));
     }
 
-    private static String stored(List<LegalText> all, LegalKind kind, Language language) {
+    private static String stored(List<LegalText> all, LegalPageKind kind, Language language) {
         return all.stream()
                 .filter(one -> one.kind() == kind && one.language().equals(language))
                 .map(LegalText::content)

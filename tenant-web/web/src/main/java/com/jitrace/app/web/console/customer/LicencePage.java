@@ -5,7 +5,7 @@ import com.jitrace.app.governance.customer.CustomerAccountService;
 import com.jitrace.app.governance.customer.LicencePlan;
 import com.jitrace.app.governance.customer.LicencePlanService;
 import com.jitrace.app.governance.customer.LicenceRequestService;
-import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.form.SaveResultMessages;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -21,21 +21,21 @@ public class LicencePage {
     private final CustomerAccountService customerAccountService;
     private final LicenceRequestService licenceRequestService;
     private final LicencePlanService licencePlanService;
-    private final CustomerWords words;
-    private final ListMessages messages;
+    private final CustomerAccountWording customerAccountWording;
+    private final SaveResultMessages saveResultMessages;
 
     @Inject
     LicencePage(
             CustomerAccountService customerAccountService,
             LicenceRequestService licenceRequestService,
             LicencePlanService licencePlanService,
-            CustomerWords words,
-            ListMessages messages) {
+            CustomerAccountWording customerAccountWording,
+            SaveResultMessages saveResultMessages) {
         this.customerAccountService = customerAccountService;
         this.licenceRequestService = licenceRequestService;
         this.licencePlanService = licencePlanService;
-        this.words = words;
-        this.messages = messages;
+        this.customerAccountWording = customerAccountWording;
+        this.saveResultMessages = saveResultMessages;
     }
 
     public CustomerAccount account() {
@@ -46,7 +46,7 @@ public class LicencePage {
     }
 
     public List<String> warnings() {
-        return words.warnings(account());
+        return customerAccountWording.warnings(account());
     }
 
     public List<LicencePlan> otherPlans() {
@@ -56,7 +56,7 @@ public class LicencePage {
     }
 
     public @Nullable String request() {
-        return messages.tell("licence", "licence.asked", licenceRequestService.request(plan));
+        return saveResultMessages.tell("licence", "licence.asked", licenceRequestService.request(plan));
     }
 
     public String getPlan() {

@@ -4,7 +4,7 @@ import com.jitrace.app.governance.customer.CustomerAccount;
 import com.jitrace.app.governance.customer.CustomerAccountService;
 import com.jitrace.app.governance.customer.ExpiringLicenceFinder;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
@@ -20,23 +20,23 @@ public class LicenceTodoSource implements TodoSource {
 
     private final CustomerAccountService customerAccountService;
     private final ExpiringLicenceFinder expiringLicenceFinder;
-    private final CustomerWords words;
+    private final CustomerAccountWording customerAccountWording;
     private final Shell shell;
 
     @Inject
     LicenceTodoSource(
             CustomerAccountService customerAccountService,
             ExpiringLicenceFinder expiringLicenceFinder,
-            CustomerWords words,
+            CustomerAccountWording customerAccountWording,
             Shell shell) {
         this.customerAccountService = customerAccountService;
         this.expiringLicenceFinder = expiringLicenceFinder;
-        this.words = words;
+        this.customerAccountWording = customerAccountWording;
         this.shell = shell;
     }
 
     @Override
-    public List<Todo> forPerson(SignedIn who) {
+    public List<Todo> forPerson(SignedInUser who) {
         if (who.has(Role.OPERATOR)) {
             return Stream.concat(requests().limit(LINES_MAX), ends().limit(LINES_MAX))
                     .toList();
@@ -46,7 +46,7 @@ public class LicenceTodoSource implements TodoSource {
         }
         CustomerAccount own = customerAccountService.own();
         boolean stopped = own.suspension().isPresent() || own.balance().left() == 0;
-        return words.warnings(own).stream()
+        return customerAccountWording.warnings(own).stream()
                 .map(warning -> new Todo(warning, "/console/licence.xhtml", stopped))
                 .toList();
     }

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.customer;
 
 import com.jitrace.app.governance.legal.MapSettingService;
-import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.form.SaveResultMessages;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class MapSettingBean {
     private final MapSettingService maps;
-    private final ListMessages messages;
+    private final SaveResultMessages saveResultMessages;
 
     @Inject
-    MapSettingBean(MapSettingService maps, ListMessages messages) {
+    MapSettingBean(MapSettingService maps, SaveResultMessages saveResultMessages) {
         this.maps = maps;
-        this.messages = messages;
+        this.saveResultMessages = saveResultMessages;
     }
 
     public @Nullable String showMaps(String shown) {
         maps.show(Boolean.parseBoolean(shown));
-        return messages.tell("legal", "legal.saved", List.of());
+        return saveResultMessages.tell("legal", "legal.saved", List.of());
     }
 }

@@ -6,9 +6,9 @@ import com.jitrace.app.goods.catalogue.TranslationImporter;
 import com.jitrace.app.goods.fileimport.MovementImporter;
 import com.jitrace.app.goods.packing.LineImporter;
 import com.jitrace.app.goods.printing.WasteImporter;
-import com.jitrace.app.goods.recording.PlaceOption;
-import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.goods.recording.ImportPlaceOption;
 import com.jitrace.app.organisation.importing.FileImportService;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.organisation.importing.StagedFile;
@@ -17,8 +17,8 @@ import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.supply.registration.RecordImporter;
 import com.jitrace.app.supply.registration.SupplierSheetImporter;
-import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.ImportCorrections;
+import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.PlaceField;
@@ -43,7 +43,7 @@ public class FilePage {
     private static final int LINES_NAMED_MAX = 10;
 
     private @Nullable ImportResult outcome;
-    private @Nullable List<PreviewForm.FaultLine> faults;
+    private @Nullable List<ImportPreviewForm.FaultLine> faults;
     private @Nullable List<Job> job;
     private @Nullable PlaceForm place;
     private boolean leaveOut;
@@ -81,7 +81,7 @@ public class FilePage {
         if (outcome == null) {
             outcome = fileImportService.look(
                     pageAddress.text("id"),
-                    new FileCheck.Window((pageNumber() - 1) * ListQuery.PAGE_ROWS_MAX, ListQuery.PAGE_ROWS_MAX));
+                    new ImportFileCheck.Window((pageNumber() - 1) * ListQuery.PAGE_ROWS_MAX, ListQuery.PAGE_ROWS_MAX));
         }
         return outcome;
     }
@@ -165,15 +165,15 @@ public class FilePage {
         return "";
     }
 
-    public PreviewForm preview() {
-        return new PreviewForm(
+    public ImportPreviewForm preview() {
+        return new ImportPreviewForm(
                 outcome() instanceof ImportResult.Preview preview
                         ? preview.check()
-                        : FileCheck.of(FieldFile.EMPTY, ImportOptions.NONE),
+                        : ImportFileCheck.of(MappedTable.EMPTY, ImportOptions.NONE),
                 shell.text());
     }
 
-    public List<PreviewForm.FaultLine> faults() {
+    public List<ImportPreviewForm.FaultLine> faults() {
         if (faults == null) {
             faults = preview().faults();
         }
@@ -238,7 +238,7 @@ public class FilePage {
     }
 
     private static ImportCorrections sent() {
-        return PreviewForm.sent(
+        return ImportPreviewForm.sent(
                 FacesContext.getCurrentInstance().getExternalContext().getRequestParameterMap());
     }
 
@@ -261,7 +261,7 @@ public class FilePage {
             return null;
         }
         ImportOptions options = parts
-                ? PlaceOption.of(getPlace().where()).with(RecordImporter.WITH_DEVIATIONS, withDeviations)
+                ? ImportPlaceOption.of(getPlace().where()).with(RecordImporter.WITH_DEVIATIONS, withDeviations)
                 : ImportOptions.NONE;
         outcome = fileImportService.commit(
                 pageAddress.text("id"), options.with(ImportOptions.LEAVE_OUT, leaveOut), ROWS_AT_ONCE_MAX);

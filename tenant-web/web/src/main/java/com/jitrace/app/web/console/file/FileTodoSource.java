@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.file;
 
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.importing.FileImportService;
 import com.jitrace.app.web.console.layout.Navigation;
 import com.jitrace.app.web.console.layout.Shell;
@@ -25,7 +25,7 @@ class FileTodoSource implements TodoSource {
     }
 
     @Override
-    public List<Todo> forPerson(SignedIn who) {
+    public List<Todo> forPerson(SignedInUser who) {
         return !navigation.allows("file")
                 ? List.of()
                 : fileImportService.unfinished().stream()

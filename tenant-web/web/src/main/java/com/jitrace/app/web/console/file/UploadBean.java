@@ -3,12 +3,12 @@ package com.jitrace.app.web.console.file;
 import com.jitrace.app.consumer.campaign.VoucherImporter;
 import com.jitrace.app.goods.adoption.SerialImporter;
 import com.jitrace.app.goods.fileimport.MovementImporter;
-import com.jitrace.app.goods.media.ArchiveService;
-import com.jitrace.app.goods.media.FileArchive;
+import com.jitrace.app.goods.media.UploadedZip;
+import com.jitrace.app.goods.media.UploadedZipService;
 import com.jitrace.app.goods.packing.LineImporter;
 import com.jitrace.app.goods.printing.CodeOrderImporter;
 import com.jitrace.app.goods.printing.WasteImporter;
-import com.jitrace.app.goods.recording.PlaceOption;
+import com.jitrace.app.goods.recording.ImportPlaceOption;
 import com.jitrace.app.governance.tier.PartnerImporter;
 import com.jitrace.app.organisation.importing.FileImportService;
 import com.jitrace.app.organisation.importing.ImportOptions;
@@ -17,9 +17,9 @@ import com.jitrace.app.passport.writing.PassportImporter;
 import com.jitrace.app.supply.attachment.AttachmentImporter;
 import com.jitrace.app.supply.purchasing.PartOrder;
 import com.jitrace.app.supply.registration.SupplierSheetImporter;
-import com.jitrace.app.table.TableKind;
+import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.UnreadableTableException;
-import com.jitrace.app.text.WrittenTime;
+import com.jitrace.app.text.DateTimeInput;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.PlaceField;
 import com.jitrace.app.web.console.input.UploadedFormFile;
@@ -54,7 +54,7 @@ public class UploadBean {
     private final PlaceField placeField;
     private final UnitOfWork unitOfWork;
     private final Shell shell;
-    private final ArchiveService archiveService;
+    private final UploadedZipService uploadedZipService;
     private final MovementImporter movementImporter;
 
     @Inject
@@ -63,9 +63,9 @@ public class UploadBean {
             PlaceField placeField,
             UnitOfWork unitOfWork,
             Shell shell,
-            ArchiveService archiveService,
+            UploadedZipService uploadedZipService,
             MovementImporter movementImporter) {
-        this.archiveService = archiveService;
+        this.uploadedZipService = uploadedZipService;
         this.fileImportService = fileImportService;
         this.placeField = placeField;
         this.unitOfWork = unitOfWork;
@@ -79,7 +79,7 @@ public class UploadBean {
     }
 
     public @Nullable String checkMovements() throws IOException {
-        Optional<ZoneId> known = WrittenTime.zone(zone);
+        Optional<ZoneId> known = DateTimeInput.zone(zone);
         return known.isEmpty()
                 ? shell.refuseAt("zone", shell.say("table.zone-unknown"))
                 : upload(MovementImporter.KIND, MovementImporter.options(act, known.get()));
@@ -87,7 +87,7 @@ public class UploadBean {
 
     public @Nullable String checkLine() throws IOException {
         return placeField.accept(getPlace())
-                ? upload(LineImporter.KIND, PlaceOption.of(getPlace().where()))
+                ? upload(LineImporter.KIND, ImportPlaceOption.of(getPlace().where()))
                 : null;
     }
 
@@ -149,15 +149,16 @@ public class UploadBean {
         }
         byte[] sheet;
         try (InputStream in = file.getInputStream()) {
-            sheet = in.readNBytes(TableKind.BYTES_MAX + 1);
+            sheet = in.readNBytes(ImportTableLimits.BYTES_MAX + 1);
         }
         if (archive == null) {
             return stage(kind, sheet, options);
         }
         try (InputStream in = archive.getInputStream()) {
-            return switch (archiveService.upload(in)) {
-                case ArchiveService.Stored stored -> stage(kind, sheet, options.with(FileArchive.OPTION, stored.id()));
-                case ArchiveService.Refused refused ->
+            return switch (uploadedZipService.upload(in)) {
+                case UploadedZipService.Stored stored ->
+                    stage(kind, sheet, options.with(UploadedZip.OPTION, stored.id()));
+                case UploadedZipService.Refused refused ->
                     shell.refuseAt("archive", refused.why().in(shell.text()));
             };
         }

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.flow;
 
 import com.jitrace.app.channel.flow.ChannelExportService;
-import com.jitrace.app.channel.flow.ChannelTable;
+import com.jitrace.app.channel.flow.ChannelTableKind;
 import com.jitrace.app.text.Language;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
@@ -29,10 +29,10 @@ public class ChannelExportServlet extends HttpServlet {
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         UnaryOperator<String> parameter = name ->
                 Optional.ofNullable(request.getParameter(name)).orElse("").strip();
-        ChannelTable table = ChannelAddress.table(parameter);
+        ChannelTableKind table = ChannelFilterParser.table(parameter);
         Language language = Language.named(parameter.apply("lang")).orElse(Language.ENGLISH);
         byte[] file = channelExportService
-                .csv(table, ChannelAddress.filter(parameter), language)
+                .csv(table, ChannelFilterParser.filter(parameter), language)
                 .getBytes(StandardCharsets.UTF_8);
         response.setContentType("text/csv;charset=UTF-8");
         response.setHeader("Content-Disposition", "attachment; filename=\"channels-" + table.id() + ".csv\"");

@@ -32,7 +32,7 @@ public class ChannelFilters {
     }
 
     public List<FilterOption> periods() {
-        return ChannelAddress.OTHER_DAYS.stream()
+        return ChannelFilterParser.OTHER_DAYS.stream()
                 .map(days -> new FilterOption(days.toString(), shell.say("time.days", days)))
                 .toList();
     }
@@ -73,7 +73,7 @@ public class ChannelFilters {
 
     private ChannelViewService.Choices choices() {
         if (choices == null) {
-            choices = channelViewService.choices(ChannelAddress.filter(pageAddress::text));
+            choices = channelViewService.choices(ChannelFilterParser.filter(pageAddress::text));
         }
         return choices;
     }

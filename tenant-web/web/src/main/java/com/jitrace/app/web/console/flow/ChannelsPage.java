@@ -3,11 +3,11 @@ package com.jitrace.app.web.console.flow;
 import com.jitrace.app.channel.flow.ChannelFilter;
 import com.jitrace.app.channel.flow.ChannelViewService;
 import com.jitrace.app.channel.flow.CheckCounts;
-import com.jitrace.app.channel.flow.DaySum;
+import com.jitrace.app.channel.flow.DailyCheckSum;
 import com.jitrace.app.channel.flow.GoodsFlow;
-import com.jitrace.app.channel.flow.OutsideItems;
-import com.jitrace.app.channel.flow.PartnerRank;
-import com.jitrace.app.channel.flow.PlaceSum;
+import com.jitrace.app.channel.flow.OutOfTerritoryItems;
+import com.jitrace.app.channel.flow.PartnerDiversionRank;
+import com.jitrace.app.channel.flow.PlaceCheckSum;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Language;
@@ -30,11 +30,11 @@ public class ChannelsPage {
 
     /** All that the page shows, read once for a request. */
     private record Sums(
-            List<PlaceSum> places,
+            List<PlaceCheckSum> places,
             List<GoodsFlow> cityFlows,
-            List<PartnerRank> leaders,
-            List<DaySum> days,
-            OutsideItems outside,
+            List<PartnerDiversionRank> leaders,
+            List<DailyCheckSum> days,
+            OutOfTerritoryItems outside,
             Optional<ChannelMap> map,
             boolean oneCountry) {}
 
@@ -54,10 +54,11 @@ public class ChannelsPage {
     private Sums sums() {
         if (sums == null) {
             ChannelFilter filter = filter();
-            List<PlaceSum> places = channelViewService.places(filter);
+            List<PlaceCheckSum> places = channelViewService.places(filter);
             List<GoodsFlow> flows = channelViewService.cityFlows(filter);
             long countries = Stream.concat(
-                            places.stream().map(PlaceSum::place), flows.stream().map(GoodsFlow::from))
+                            places.stream().map(PlaceCheckSum::place),
+                            flows.stream().map(GoodsFlow::from))
                     .filter(place -> !place.isEmpty())
                     .map(MapView::country)
                     .distinct()
@@ -75,22 +76,22 @@ public class ChannelsPage {
     }
 
     private ChannelFilter filter() {
-        return ChannelAddress.filter(pageAddress::text);
+        return ChannelFilterParser.filter(pageAddress::text);
     }
 
     /** The map of one region shows its cities. */
-    private Optional<ChannelMap> map(ChannelFilter filter, List<PlaceSum> places, List<GoodsFlow> flows) {
-        List<PlaceSum> cities = Regions.known(filter.place()) ? channelViewService.cities(filter) : List.of();
+    private Optional<ChannelMap> map(ChannelFilter filter, List<PlaceCheckSum> places, List<GoodsFlow> flows) {
+        List<PlaceCheckSum> cities = Regions.known(filter.place()) ? channelViewService.cities(filter) : List.of();
         return cities.isEmpty()
                 ? MapDrawing.of(places, flows, shell.text())
                 : MapDrawing.ofRegion(filter.place(), cities, flows, shell.text());
     }
 
     public CheckCounts checks() {
-        return sums().days().stream().map(DaySum::checks).reduce(CheckCounts.NONE, CheckCounts::plus);
+        return sums().days().stream().map(DailyCheckSum::checks).reduce(CheckCounts.NONE, CheckCounts::plus);
     }
 
-    public OutsideItems outside() {
+    public OutOfTerritoryItems outside() {
         return sums().outside();
     }
 
@@ -99,12 +100,12 @@ public class ChannelsPage {
         return sums().map().stream().toList();
     }
 
-    public List<PartnerRank> leaders() {
+    public List<PartnerDiversionRank> leaders() {
         return sums().leaders();
     }
 
     /** The width of a partner's bar. */
-    public long percentOfFirst(PartnerRank rank) {
+    public long percentOfFirst(PartnerDiversionRank rank) {
         return 100
                 * rank.outside().items()
                 / sums().leaders().getFirst().outside().items();
@@ -115,13 +116,13 @@ public class ChannelsPage {
     }
 
     public String tab() {
-        return ChannelAddress.table(pageAddress::text).id();
+        return ChannelFilterParser.table(pageAddress::text).id();
     }
 
     /** The rows of the chosen table. */
     public List<?> rows() {
         if (rows == null) {
-            rows = switch (ChannelAddress.table(pageAddress::text)) {
+            rows = switch (ChannelFilterParser.table(pageAddress::text)) {
                 case PLACES -> sums().places();
                 case CITIES -> channelViewService.cities(filter());
                 case FLOWS -> channelViewService.flows(filter());

@@ -2,8 +2,8 @@ package com.jitrace.app.web.console.flow;
 
 import com.jitrace.app.channel.flow.CheckCounts;
 import com.jitrace.app.channel.flow.GoodsFlow;
-import com.jitrace.app.channel.flow.OutsideItems;
-import com.jitrace.app.channel.flow.PlaceSum;
+import com.jitrace.app.channel.flow.OutOfTerritoryItems;
+import com.jitrace.app.channel.flow.PlaceCheckSum;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.MapOutline;
 import com.jitrace.app.geo.MapOutline.Box;
@@ -39,15 +39,15 @@ final class MapDrawing {
     private final MapView view;
     private final Texts texts;
     /** The regions or cities in sight that have checks, the one with most first. */
-    private final Map<String, PlaceSum> sums = new LinkedHashMap<>();
+    private final Map<String, PlaceCheckSum> sums = new LinkedHashMap<>();
 
     private final List<MapOutline> checked = new ArrayList<>();
     private final List<ChannelMap.Shade> shades;
 
-    private MapDrawing(MapView view, List<PlaceSum> places, Texts texts) {
+    private MapDrawing(MapView view, List<PlaceCheckSum> places, Texts texts) {
         this.view = view;
         this.texts = texts;
-        for (PlaceSum sum : places) {
+        for (PlaceCheckSum sum : places) {
             outline(sum.place()).filter(view::shows).ifPresent(outline -> {
                 sums.put(sum.place(), sum);
                 checked.add(outline);
@@ -71,12 +71,13 @@ final class MapDrawing {
     }
 
     /** Empty while no check has a place. */
-    static Optional<ChannelMap> of(List<PlaceSum> places, List<GoodsFlow> flows, Texts texts) {
+    static Optional<ChannelMap> of(List<PlaceCheckSum> places, List<GoodsFlow> flows, Texts texts) {
         return MapView.of(places, flows).map(view -> new MapDrawing(view, places, texts).draw(flows));
     }
 
     /** The cities of one region as dots, with the flows that end there. */
-    static Optional<ChannelMap> ofRegion(String region, List<PlaceSum> cities, List<GoodsFlow> flows, Texts texts) {
+    static Optional<ChannelMap> ofRegion(
+            String region, List<PlaceCheckSum> cities, List<GoodsFlow> flows, Texts texts) {
         return MapView.ofRegion(region, cities).map(view -> new MapDrawing(view, cities, texts).draw(flows));
     }
 
@@ -136,8 +137,9 @@ final class MapDrawing {
                 || Math.max(region.box().width(), region.box().height()) * view.pixelsPerUnit() < VISIBLE_PIXELS_MIN;
     }
 
-    private PlaceSum sum(MapOutline region) {
-        return sums.getOrDefault(region.code(), new PlaceSum(region.code(), CheckCounts.NONE, OutsideItems.NONE));
+    private PlaceCheckSum sum(MapOutline region) {
+        return sums.getOrDefault(
+                region.code(), new PlaceCheckSum(region.code(), CheckCounts.NONE, OutOfTerritoryItems.NONE));
     }
 
     /** The steps grow as squares, so that one large market does not leave all others pale. */
@@ -155,7 +157,7 @@ final class MapDrawing {
     }
 
     private String style(MapOutline region) {
-        PlaceSum sum = sum(region);
+        PlaceCheckSum sum = sum(region);
         int shade = shades.stream()
                 .filter(one -> sum.checks().all() >= one.from())
                 .mapToInt(ChannelMap.Shade::number)
@@ -165,7 +167,7 @@ final class MapDrawing {
     }
 
     private String title(MapOutline region) {
-        PlaceSum sum = sum(region);
+        PlaceCheckSum sum = sum(region);
         return region.code().isEmpty()
                 ? ""
                 : texts.say(
@@ -206,7 +208,7 @@ final class MapDrawing {
         double direction = Math.atan2(y - bendY, x - bendX);
         double backX = (6 + 1.5 * width) * Math.cos(direction);
         double backY = (6 + 1.5 * width) * Math.sin(direction);
-        OutsideItems items = flow.outside();
+        OutOfTerritoryItems items = flow.outside();
         return new ChannelMap.Arrow(
                 String.format(
                         Locale.ROOT,

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.flow;
 
 import com.jitrace.app.channel.flow.GoodsFlow;
-import com.jitrace.app.channel.flow.PlaceSum;
+import com.jitrace.app.channel.flow.PlaceCheckSum;
 import com.jitrace.app.geo.MapOutline;
 import com.jitrace.app.geo.MapOutline.Box;
 import com.jitrace.app.geo.MapOutlines;
@@ -33,19 +33,19 @@ record MapView(Box box, List<String> countries) {
     private static final double SHOWN_SHARE_MIN = 0.9;
 
     /** Shows the countries with most of the checks and most of the flows; empty if none of them has an outline. */
-    static Optional<MapView> of(List<PlaceSum> places, List<GoodsFlow> flows) {
-        List<PlaceSum> placed =
+    static Optional<MapView> of(List<PlaceCheckSum> places, List<GoodsFlow> flows) {
+        List<PlaceCheckSum> placed =
                 places.stream().filter(sum -> !sum.place().isEmpty()).toList();
         List<GoodsFlow> drawn =
                 flows.stream().filter(flow -> !flow.from().isEmpty()).toList();
         List<String> main = Stream.of(
-                        mostOf(placed, PlaceSum::place, sum -> sum.checks().all()),
+                        mostOf(placed, PlaceCheckSum::place, sum -> sum.checks().all()),
                         mostOf(flows, GoodsFlow::to, flow -> flow.outside().items()),
                         mostOf(drawn, GoodsFlow::from, flow -> flow.outside().items()))
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
-        List<String> regions = placed.stream().map(PlaceSum::place).toList();
+        List<String> regions = placed.stream().map(PlaceCheckSum::place).toList();
         return Stream.concat(main.stream(), regions.stream().filter(region -> main.contains(country(region))))
                 .flatMap(code -> MapOutlines.find(code).stream())
                 .map(MapOutline::box)
@@ -59,8 +59,8 @@ record MapView(Box box, List<String> countries) {
     }
 
     /** Shows one region with its cities. */
-    static Optional<MapView> ofRegion(String region, List<PlaceSum> cities) {
-        return Stream.concat(Stream.of(region), cities.stream().map(PlaceSum::place))
+    static Optional<MapView> ofRegion(String region, List<PlaceCheckSum> cities) {
+        return Stream.concat(Stream.of(region), cities.stream().map(PlaceCheckSum::place))
                 .flatMap(code -> MapOutlines.find(code).stream())
                 .map(MapOutline::box)
                 .reduce(Box::with)

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.form;
 
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Cities;
-import com.jitrace.app.geo.TypedPlace;
+import com.jitrace.app.geo.UnresolvedPlaceInput;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.text.Language;
 import java.util.List;
@@ -19,7 +19,7 @@ public final class PlaceForm {
 
     /** The place; empty when none was typed, or when {@link #unread}. */
     public Optional<PlaceInput> where() {
-        return PlaceInput.read(new TypedPlace(region, city)).filter(place -> !hasMovedOn());
+        return PlaceInput.read(new UnresolvedPlaceInput(region, city)).filter(place -> !hasMovedOn());
     }
 
     public void show(PlaceInput place, Language language) {
@@ -51,7 +51,7 @@ public final class PlaceForm {
 
     /** The places that have the typed name, else similar regions, as texts to type; "" if there are none. */
     public String meant(Language language) {
-        return new TypedPlace(hasMovedOn() ? "" : region, city).choicesAsTyped(language);
+        return new UnresolvedPlaceInput(hasMovedOn() ? "" : region, city).choicesAsTyped(language);
     }
 
     public String getRegion() {

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.form;
 
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedBatch;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import jakarta.enterprise.inject.spi.CDI;
 import java.util.Locale;
 import java.util.function.ToIntFunction;
@@ -33,9 +33,9 @@ public final class RangeForm {
     }
 
     /** The range, counted from 0. It is not checked here; the use cases refuse ranges outside the batch. */
-    public Selection.Range selection() {
+    public GoodsSelection.Range selection() {
         String ref = batch.trim().toUpperCase(Locale.ROOT);
-        return new Selection.Range(
+        return new GoodsSelection.Range(
                 ref, first == null ? 0 : first - 1, last == null ? count.applyAsInt(ref) - 1 : last - 1);
     }
 

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.code.CodeCancellationService;
 import com.jitrace.app.goods.code.CodeExportService;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseRange;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.form.RangeForm;
 import com.jitrace.app.web.console.layout.Shell;
@@ -51,7 +51,7 @@ public class CodeRangePage {
     }
 
     public @Nullable String export() {
-        Selection.Range wanted = range.selection();
+        GoodsSelection.Range wanted = range.selection();
         String file = secret ? "csv" : "print";
         CodeExportService.Asking asking = codeExportService.ask(wanted.ref(), file, wanted.first(), wanted.last());
         return asking instanceof CodeExportService.Asked asked
@@ -62,7 +62,7 @@ public class CodeRangePage {
     }
 
     public @Nullable String release() {
-        Selection.Range wanted = range.selection();
+        GoodsSelection.Range wanted = range.selection();
         return place.unread()
                 ? movementResultMessages.noPlace(place)
                 : movementResultMessages.tell(
@@ -72,7 +72,7 @@ public class CodeRangePage {
     }
 
     public @Nullable String cancel() {
-        Selection.Range wanted = range.selection();
+        GoodsSelection.Range wanted = range.selection();
         if (wanted.ref().isEmpty()
                 || !confirmation.trim().toUpperCase(Locale.ROOT).equals(wanted.ref())) {
             return shell.refuseAt("confirmation", shell.say("cancel.not-confirmed"));

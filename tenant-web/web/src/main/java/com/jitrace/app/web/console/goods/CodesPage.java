@@ -21,11 +21,11 @@ public class CodesPage {
     private final ProductListQueries productListQueries;
     private final Shell shell;
     private final PageAddress pageAddress;
-    private final CodeOrderRows orderRows;
+    private final CodeOrderWording codeOrderWording;
 
     private String product = "";
     private int count = 1000;
-    private @Nullable List<CodeOrderRows.Row> opened;
+    private @Nullable List<CodeOrderWording.Row> opened;
     private @Nullable Map<String, Long> items;
     private long left = -1;
 
@@ -35,12 +35,12 @@ public class CodesPage {
             ProductListQueries productListQueries,
             Shell shell,
             PageAddress pageAddress,
-            CodeOrderRows orderRows) {
+            CodeOrderWording codeOrderWording) {
         this.codeOrderService = codeOrderService;
         this.productListQueries = productListQueries;
         this.shell = shell;
         this.pageAddress = pageAddress;
-        this.orderRows = orderRows;
+        this.codeOrderWording = codeOrderWording;
     }
 
     @PostConstruct
@@ -68,17 +68,17 @@ public class CodesPage {
         return CodeOrderService.CODES_MAX;
     }
 
-    public RowSource<CodeOrderRows.Row> rows() {
+    public RowSource<CodeOrderWording.Row> rows() {
         return query ->
-                productListQueries.orders(pageAddress.text("product"), query).load(orderRows::of);
+                productListQueries.orders(pageAddress.text("product"), query).load(codeOrderWording::of);
     }
 
     /** The order that the address names, if it is on the chain. */
-    public List<CodeOrderRows.Row> opened() {
+    public List<CodeOrderWording.Row> opened() {
         if (opened == null) {
             opened = codeOrderService.find(pageAddress.text("batch")).stream()
-                    .flatMap(one -> orderRows.of(List.of(one)).stream())
-                    .filter(CodeOrderRows.Row::isThere)
+                    .flatMap(one -> codeOrderWording.of(List.of(one)).stream())
+                    .filter(CodeOrderWording.Row::isThere)
                     .toList();
         }
         return opened;

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.console.goods;
 
-import com.jitrace.app.goods.delivery.DeliveryDecision;
+import com.jitrace.app.goods.delivery.DamagedOrMissingPieces;
+import com.jitrace.app.goods.delivery.DeliveryDiscrepancyDecision;
 import com.jitrace.app.goods.delivery.DeliverySettlementService;
-import com.jitrace.app.goods.delivery.DeliveryState;
-import com.jitrace.app.goods.delivery.ReportedPieces;
-import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.goods.delivery.ReportedPieceState;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.web.console.form.ItemNumberConversion;
 import com.jitrace.app.web.console.insight.TraceNames;
 import com.jitrace.app.web.console.layout.Shell;
@@ -41,13 +41,13 @@ public class DeliveryReportsPage implements Serializable {
     @Inject
     private Shell shell;
 
-    private @Nullable List<ReportedPieces> lines;
+    private @Nullable List<DamagedOrMissingPieces> lines;
     private final Map<String, String> typed = new HashMap<>();
 
     /** A possible decision. */
     public record Choice(String decision, String words) implements Serializable {}
 
-    private List<ReportedPieces> lines() {
+    private List<DamagedOrMissingPieces> lines() {
         if (lines == null) {
             lines = List.copyOf(deliverySettlementService.all());
         }
@@ -55,25 +55,25 @@ public class DeliveryReportsPage implements Serializable {
     }
 
     /** One line for each row; it stands for all lines of its {@link #row}. */
-    public List<ReportedPieces> open() {
+    public List<DamagedOrMissingPieces> open() {
         return firstOfEachRow().filter(line -> line.state().isOpen()).toList();
     }
 
-    public List<ReportedPieces> ended() {
+    public List<DamagedOrMissingPieces> ended() {
         return firstOfEachRow().filter(line -> !line.state().isOpen()).toList();
     }
 
-    private Stream<ReportedPieces> firstOfEachRow() {
+    private Stream<DamagedOrMissingPieces> firstOfEachRow() {
         return rows().values().stream().map(List::getFirst);
     }
 
-    private Map<Object, List<ReportedPieces>> rows() {
+    private Map<Object, List<DamagedOrMissingPieces>> rows() {
         return lines().stream()
                 .collect(Collectors.groupingBy(DeliveryReportsPage::rowKey, LinkedHashMap::new, Collectors.toList()));
     }
 
     /** What was reported of one pallet or case in one count, and has fared alike, is one row. */
-    private static Object rowKey(ReportedPieces line) {
+    private static Object rowKey(DamagedOrMissingPieces line) {
         return List.of(
                 line.outermost().isEmpty()
                         ? line.report() + " " + (line.state().isOpen() ? line.first() : line.state())
@@ -87,57 +87,57 @@ public class DeliveryReportsPage implements Serializable {
                 line.decisions());
     }
 
-    private List<ReportedPieces> row(ReportedPieces line) {
+    private List<DamagedOrMissingPieces> row(DamagedOrMissingPieces line) {
         Object key = rowKey(line);
         return lines().stream().filter(other -> rowKey(other).equals(key)).toList();
     }
 
-    public String what(ReportedPieces line) {
+    public String what(DamagedOrMissingPieces line) {
         return shell.say(
                 "delivery.pieces." + line.kind(),
-                row(line).stream().mapToInt(ReportedPieces::count).sum());
+                row(line).stream().mapToInt(DamagedOrMissingPieces::count).sum());
     }
 
-    public String goods(ReportedPieces line) {
-        List<Pieces.Stretch> all = Pieces.of(row(line).stream()
-                        .map(one -> new Pieces.Stretch(one.ref(), new Run.Span(one.first(), one.last())))
+    public String goods(DamagedOrMissingPieces line) {
+        List<ItemSet.Stretch> all = ItemSet.of(row(line).stream()
+                        .map(one -> new ItemSet.Stretch(one.ref(), new ItemStateRun.Span(one.first(), one.last())))
                         .toList())
                 .stretches();
-        Pieces.Stretch first = all.getFirst();
+        ItemSet.Stretch first = all.getFirst();
         String product = names.productOf(first.ref());
         return (product.isEmpty() ? "" : product + " · ") + first.ref() + " "
                 + ItemNumberConversion.of(first.span().first(), first.span().last()) + (all.size() > 1 ? " …" : "")
                 + (line.outermost().isEmpty() ? "" : " · " + shell.say("goods.named-unit", line.outermost()));
     }
 
-    public String partner(ReportedPieces line) {
+    public String partner(DamagedOrMissingPieces line) {
         return shell.say(line.byUs() ? "delivery.said-by" : "delivery.sent-by", names.party(line.partner()));
     }
 
     /** Where the pieces are, worded for this side of the delivery. */
-    public String state(ReportedPieces line) {
+    public String state(DamagedOrMissingPieces line) {
         if (line.recording()) {
             return shell.say("delivery.recording");
-        } else if (line.askedBack() && line.state().isOpen() && line.state() != DeliveryState.GOING_BACK) {
+        } else if (line.askedBack() && line.state().isOpen() && line.state() != ReportedPieceState.GOING_BACK) {
             return shell.say(side(line) + "ASKED_BACK");
         }
         return shell.say(
-                side(line) + line.state() + (line.state() == DeliveryState.AT_RECEIVER ? "." + line.kind() : ""));
+                side(line) + line.state() + (line.state() == ReportedPieceState.AT_RECEIVER ? "." + line.kind() : ""));
     }
 
-    private static String side(ReportedPieces line) {
+    private static String side(DamagedOrMissingPieces line) {
         return line.byUs() ? "delivery.sender." : "delivery.receiver.";
     }
 
     /** The decisions that need no confirmation. */
-    public List<Choice> choices(ReportedPieces line) {
+    public List<Choice> choices(DamagedOrMissingPieces line) {
         return line.decisions().stream()
-                .filter(decision -> decision != DeliveryDecision.WRITE_OFF)
+                .filter(decision -> decision != DeliveryDiscrepancyDecision.WRITE_OFF)
                 .map(decision -> new Choice(decision.name(), shell.say("delivery.do." + key(line, decision))))
                 .toList();
     }
 
-    private static String key(ReportedPieces line, DeliveryDecision decision) {
+    private static String key(DamagedOrMissingPieces line, DeliveryDiscrepancyDecision decision) {
         return switch (decision) {
             case TAKE_BACK, SEND_BACK -> decision + "." + line.state();
             case ASK_BACK, KEEP -> decision + "." + line.kind();
@@ -146,27 +146,29 @@ public class DeliveryReportsPage implements Serializable {
     }
 
     /** Whether the pieces can be written off, which needs a typed confirmation because it is final. */
-    public boolean canWriteOff(ReportedPieces line) {
-        return line.decisions().contains(DeliveryDecision.WRITE_OFF);
+    public boolean canWriteOff(DamagedOrMissingPieces line) {
+        return line.decisions().contains(DeliveryDiscrepancyDecision.WRITE_OFF);
     }
 
-    public @Nullable String decide(ReportedPieces line, String decision) {
-        return settle(line, DeliveryDecision.valueOf(decision));
+    public @Nullable String decide(DamagedOrMissingPieces line, String decision) {
+        return settle(line, DeliveryDiscrepancyDecision.valueOf(decision));
     }
 
-    public @Nullable String writeOff(ReportedPieces line) {
+    public @Nullable String writeOff(DamagedOrMissingPieces line) {
         String word = shell.say("delivery.word." + line.kind());
         String given = typed.getOrDefault(line.report(), "").trim();
         return given.toLowerCase(Locale.ROOT).equals(word.toLowerCase(Locale.ROOT))
-                ? settle(line, DeliveryDecision.WRITE_OFF)
+                ? settle(line, DeliveryDiscrepancyDecision.WRITE_OFF)
                 : shell.refuse(shell.say("delivery.not-confirmed", word));
     }
 
-    private @Nullable String settle(ReportedPieces line, DeliveryDecision decision) {
+    private @Nullable String settle(DamagedOrMissingPieces line, DeliveryDiscrepancyDecision decision) {
         int items = 0;
-        DeliveryDecision done = decision;
-        for (String report :
-                row(line).stream().map(ReportedPieces::report).distinct().toList()) {
+        DeliveryDiscrepancyDecision done = decision;
+        for (String report : row(line).stream()
+                .map(DamagedOrMissingPieces::report)
+                .distinct()
+                .toList()) {
             switch (deliverySettlementService.settle(report, decision, Optional.empty())) {
                 case DeliverySettlementService.Settled settled -> {
                     items += settled.items();

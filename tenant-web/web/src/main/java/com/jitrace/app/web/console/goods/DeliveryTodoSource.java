@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.goods;
 
-import com.jitrace.app.goods.delivery.DeliveryDecision;
+import com.jitrace.app.goods.delivery.DamagedOrMissingPieces;
+import com.jitrace.app.goods.delivery.DeliveryDiscrepancyDecision;
 import com.jitrace.app.goods.delivery.DeliverySettlementService;
-import com.jitrace.app.goods.delivery.ReportedPieces;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.web.console.insight.TraceNames;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
@@ -33,18 +33,18 @@ class DeliveryTodoSource implements TodoSource {
     }
 
     @Override
-    public List<Todo> forPerson(SignedIn who) {
+    public List<Todo> forPerson(SignedInUser who) {
         if (!who.has(Role.BRAND_ADMIN) && !who.has(Role.BRAND_USER) && !who.has(Role.DISTRIBUTOR)) {
             return List.of();
         }
         Map<String, Integer> pieces = deliverySettlementService.newest().stream()
                 .filter(line -> line.state().isOpen())
-                .filter(line ->
-                        line.byUs() || line.askedBack() && line.decisions().contains(DeliveryDecision.SEND_BACK))
+                .filter(line -> line.byUs()
+                        || line.askedBack() && line.decisions().contains(DeliveryDiscrepancyDecision.SEND_BACK))
                 .collect(Collectors.groupingBy(
                         line -> key(line) + " " + line.partner(),
                         TreeMap::new,
-                        Collectors.summingInt(ReportedPieces::count)));
+                        Collectors.summingInt(DamagedOrMissingPieces::count)));
         return pieces.entrySet().stream()
                 .map(one -> {
                     String[] named = one.getKey().split(" ");
@@ -53,7 +53,7 @@ class DeliveryTodoSource implements TodoSource {
                 .toList();
     }
 
-    private static String key(ReportedPieces line) {
+    private static String key(DamagedOrMissingPieces line) {
         return line.byUs() ? "delivery.home." + line.kind() : "delivery.home.asked";
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.despatch.DespatchQueries;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
@@ -24,7 +24,7 @@ class DespatchTodoSource implements TodoSource {
     }
 
     @Override
-    public List<Todo> forPerson(SignedIn who) {
+    public List<Todo> forPerson(SignedInUser who) {
         if (DespatchQueries.TRADERS.stream().noneMatch(who::has)) {
             return List.of();
         }

@@ -1,7 +1,6 @@
 package com.jitrace.app.web.console.goods;
 
-import com.jitrace.app.goods.lot.LotDays;
-import com.jitrace.app.goods.movement.command.ForPartner;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.movement.command.MovementCommand;
 import com.jitrace.app.goods.movement.command.PackGoods;
 import com.jitrace.app.goods.movement.command.ReceiveGoods;
@@ -11,9 +10,10 @@ import com.jitrace.app.goods.movement.command.ReleaseRange;
 import com.jitrace.app.goods.movement.command.ReturnGoods;
 import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.command.StepForPartner;
 import com.jitrace.app.goods.movement.command.UnpackGoods;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.form.RangeForm;
@@ -38,14 +38,14 @@ public class GoodsPage {
     private final RangeForm range = new RangeForm();
     private final PlaceForm place = new PlaceForm();
     private final PlaceForm soldIn = new PlaceForm();
-    private final AdviceForm numbers = new AdviceForm();
+    private final DespatchAdviceForm numbers = new DespatchAdviceForm();
     private String expires = "";
     private String soldOn = "";
     private String to = "";
     private String unit = "";
     private String sscc = "";
 
-    private Optional<Selection> rows = Optional.empty();
+    private Optional<GoodsSelection> rows = Optional.empty();
 
     private final GoodsChoices choices;
     private final MovementSubmitter submitter;
@@ -84,7 +84,7 @@ public class GoodsPage {
             case "sell" -> sell();
             case "return" -> submit("return", where -> new ReturnGoods(contents(), where));
             case "partner-return" ->
-                submit("partner-return", where -> new ForPartner(new ReceiveGoods(contents(), where)));
+                submit("partner-return", where -> new StepForPartner(new ReceiveGoods(contents(), where)));
             case "partner-transfer" -> ship(ShipGoods.PartialCase.ASK);
             case "partner-sale" -> reportSale();
             case "pack" -> submit("pack", this::packing);
@@ -97,13 +97,13 @@ public class GoodsPage {
     private @Nullable String release() {
 
         if (!(pageAddress.text("release-lot") + expires).isEmpty()) {
-            LotDays days = new LotDays(Optional.empty(), named(expires).map(LocalDate::parse), Optional.empty());
+            LotDates days = new LotDates(Optional.empty(), named(expires).map(LocalDate::parse), Optional.empty());
 
             return submit(
                     "release",
                     where -> new ReleaseGoods(contents(), named(pageAddress.text("release-lot")), days, where));
         }
-        if (contents() instanceof Selection.OfRanges(List<Selection.Range> ranges) && ranges.size() == 1) {
+        if (contents() instanceof GoodsSelection.OfRanges(List<GoodsSelection.Range> ranges) && ranges.size() == 1) {
             return submit("release", where -> new ReleaseRange(ranges.getFirst(), where));
         }
         return submit("release", where -> new ReleaseGoods(contents(), where));
@@ -130,7 +130,7 @@ public class GoodsPage {
         boolean transfer = isTransfer();
         ShipGoods shipment =
                 new ShipGoods(contents(), to, transfer ? Optional.empty() : where, partialCase).with(numbers.advice());
-        return transfer ? new ForPartner(shipment) : shipment;
+        return transfer ? new StepForPartner(shipment) : shipment;
     }
 
     private @Nullable String sell() {
@@ -156,7 +156,7 @@ public class GoodsPage {
         return submitter.submit(
                 "partner-sale",
                 soldIn,
-                where -> new ForPartner(SellGoods.on(
+                where -> new StepForPartner(SellGoods.on(
                         named(soldOn).map(LocalDate::parse), contents(), where.orElseThrow(), choices.now())));
     }
 
@@ -193,9 +193,9 @@ public class GoodsPage {
         return Optional.of(text.trim()).filter(given -> !given.isEmpty());
     }
 
-    private Selection contents() {
-        return rows.orElseGet(
-                () -> codes.isBlank() && !range.getBatch().isBlank() ? range.selection() : Selection.Codes.of(codes));
+    private GoodsSelection contents() {
+        return rows.orElseGet(() ->
+                codes.isBlank() && !range.getBatch().isBlank() ? range.selection() : GoodsSelection.Codes.of(codes));
     }
 
     public RangeForm getRange() {
@@ -238,7 +238,7 @@ public class GoodsPage {
         this.sscc = sscc == null ? "" : sscc;
     }
 
-    public AdviceForm getNumbers() {
+    public DespatchAdviceForm getNumbers() {
         return numbers;
     }
 

@@ -2,8 +2,8 @@ package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.NameLot;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.movement.command.NameLotCommand;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.web.console.form.RangeForm;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -27,10 +27,10 @@ public class LotNamingBean {
     }
 
     public @Nullable String name() {
-        Selection items =
-                codes.isBlank() && !range.getBatch().isBlank() ? range.selection() : Selection.Codes.of(codes);
+        GoodsSelection items =
+                codes.isBlank() && !range.getBatch().isBlank() ? range.selection() : GoodsSelection.Codes.of(codes);
         return movementResultMessages.tell(
-                "lots", LotRepository.ASSIGNMENT, movementService.record(new NameLot(items, lot)));
+                "lots", LotRepository.ASSIGNMENT, movementService.record(new NameLotCommand(items, lot)));
     }
 
     public RangeForm getRange() {

@@ -1,12 +1,12 @@
 package com.jitrace.app.web.console.goods;
 
-import com.jitrace.app.extension.FieldSet;
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.extension.PackFieldSet;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotForm;
 import com.jitrace.app.goods.lot.LotService;
 import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.web.console.form.ListMessages;
 import com.jitrace.app.web.console.form.PackInputs;
+import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.insight.DisplayTexts;
 import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.list.RowSource;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class LotsPage {
     private final LotService lotService;
-    private final ListMessages messages;
+    private final SaveResultMessages saveResultMessages;
     private final DisplayTexts displayTexts;
     private final PageAddress pageAddress;
     private final Clock clock;
@@ -39,12 +39,12 @@ public class LotsPage {
     @Inject
     LotsPage(
             LotService lotService,
-            ListMessages messages,
+            SaveResultMessages saveResultMessages,
             DisplayTexts displayTexts,
             PageAddress pageAddress,
             Clock clock) {
         this.lotService = lotService;
-        this.messages = messages;
+        this.saveResultMessages = saveResultMessages;
         this.displayTexts = displayTexts;
         this.pageAddress = pageAddress;
         this.clock = clock;
@@ -60,9 +60,9 @@ public class LotsPage {
             product = row.productId();
             lot = row.label();
             attributes = row.attributes();
-            made = LotDays.text(row.days().made());
-            expires = LotDays.text(row.days().expires());
-            bestbefore = LotDays.text(row.days().bestBefore());
+            made = LotDates.text(row.days().made());
+            expires = LotDates.text(row.days().expires());
+            bestbefore = LotDates.text(row.days().bestBefore());
         }
     }
 
@@ -86,7 +86,7 @@ public class LotsPage {
         return row.days().isExpiredOn(displayTexts.localDay(clock.millis()));
     }
 
-    public List<FieldSet> fields() {
+    public List<PackFieldSet> fields() {
         return lotService.fields();
     }
 
@@ -101,7 +101,7 @@ public class LotsPage {
         values.putAll(PackInputs.sent("lot"));
         values.values()
                 .removeIf(value -> value.isBlank() && pageAddress.text("id").isEmpty());
-        return messages.tell("lots", "lots.saved", lotService.save(new LotForm(product, lot, values)));
+        return saveResultMessages.tell("lots", "lots.saved", lotService.save(new LotForm(product, lot, values)));
     }
 
     public String getProduct() {

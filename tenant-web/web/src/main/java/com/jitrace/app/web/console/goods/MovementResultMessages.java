@@ -2,9 +2,9 @@ package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.goods.outcome.BlockedGoods;
-import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.outcome.RefusedRecordService;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.insight.DisplayTexts;
@@ -40,7 +40,8 @@ public class MovementResultMessages {
                     .limit(REFUSALS_SHOWN_MAX)
                     .map(goods -> shell.items(goods.toString()))
                     .collect(Collectors.joining(", "));
-            int items = waiting.leftOut().stream().mapToInt(NamedGoods::count).sum();
+            int items =
+                    waiting.leftOut().stream().mapToInt(ItemRangeOrUnit::count).sum();
             return shell.go(
                     page,
                     "goods.recorded.in-part",
@@ -61,7 +62,7 @@ public class MovementResultMessages {
         return more > 0 ? shell.refuse(shell.say("goods.more-troubles", more)) : null;
     }
 
-    private void show(Refusal refusal) {
+    private void show(MovementRefusal refusal) {
         if (refusal.region().isPresent()) {
             shell.refuseAt(shell.parameter("place-field"), sentence(refusal));
         } else {
@@ -69,14 +70,14 @@ public class MovementResultMessages {
         }
     }
 
-    private String sentence(Refusal refusal) {
+    private String sentence(MovementRefusal refusal) {
         return refusal.blocked()
                 .map(blocked -> sentence(refusal, blocked))
                 .orElseGet(() -> (refusal.subject().isEmpty() ? "" : shell.items(refusal.subject()) + ": ")
                         + refusal.sentence(shell.text()));
     }
 
-    private String sentence(Refusal refusal, BlockedGoods blocked) {
+    private String sentence(MovementRefusal refusal, BlockedGoods blocked) {
         String other = blocked.why().namesParty() ? displayTexts.party(blocked.other()) : blocked.other();
         return refusal.sentence(
                 shell.text(), name(blocked.goods()), blocked.goods().count(), other);
@@ -98,7 +99,7 @@ public class MovementResultMessages {
     }
 
     /** The goods in words, with items counted from 1. */
-    private String name(NamedGoods goods) {
+    private String name(ItemRangeOrUnit goods) {
         if (!goods.isItems()) {
             return shell.say("goods.named-unit", goods.unit());
         }

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.MovementCommand;
-import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.web.console.form.PackInputs;
@@ -57,15 +57,16 @@ public class MovementSubmitter {
         }
         String step = STEPS_FOR_PARTNERS.getOrDefault(act, act);
         RecordingResult recorded = movementService.record(command.apply(place.where()), PackInputs.sent(step));
-        if (step.equals("ship") && isOnly(BlockReason.TORN, recorded)) {
+        if (step.equals("ship") && isOnly(MovementBlockReason.TORN, recorded)) {
             offered = SHIP_WHOLE;
-        } else if (act.equals("pack") && home.isReleasing() && isOnly(BlockReason.NOT_RELEASED, recorded)) {
+        } else if (act.equals("pack") && home.isReleasing() && isOnly(MovementBlockReason.NOT_RELEASED, recorded)) {
             offered = RELEASE_AND_PACK;
         }
         String next = movementResultMessages.tell(pageAddress.page(), act, recorded);
         if (home.isReleasing()
                 && act.equals(step)
-                && (isOnly(BlockReason.UNDER_WAY, recorded) || isOnly(BlockReason.NOT_SENT, recorded))) {
+                && (isOnly(MovementBlockReason.UNDER_WAY, recorded)
+                        || isOnly(MovementBlockReason.NOT_SENT, recorded))) {
             shell.refuse(shell.say("goods.dealer-steps"));
         }
         return next;
@@ -79,7 +80,7 @@ public class MovementSubmitter {
         return offered.equals(step) || !shell.parameter("f:" + step).isEmpty();
     }
 
-    private static boolean isOnly(BlockReason reason, RecordingResult recorded) {
+    private static boolean isOnly(MovementBlockReason reason, RecordingResult recorded) {
         return switch (recorded) {
             case RecordingResult.Waiting waiting -> false;
             case RecordingResult.NotRecorded not ->

@@ -1,13 +1,13 @@
 package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.adoption.SerialAdoptionQueries;
-import com.jitrace.app.goods.adoption.SerialForm;
 import com.jitrace.app.goods.adoption.SerialImporter;
+import com.jitrace.app.goods.adoption.SerialListOptions;
 import com.jitrace.app.goods.adoption.SerialPermitService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportOptions;
-import com.jitrace.app.text.WrittenNumber;
+import com.jitrace.app.text.NumberParser;
 import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.RowSource;
@@ -74,11 +74,11 @@ public class SerialsPage {
     }
 
     public ImportOptions options() {
-        return SerialImporter.options(gtin, new SerialForm(!alone, random));
+        return SerialImporter.options(gtin, new SerialListOptions(!alone, random));
     }
 
     public @Nullable String permit() {
-        Optional<Integer> limit = WrittenNumber.count(partnerSerials.isBlank() ? "0" : partnerSerials);
+        Optional<Integer> limit = NumberParser.count(partnerSerials.isBlank() ? "0" : partnerSerials);
         if (limit.isEmpty()) {
             return shell.refuseAt("limit", shell.say("serials.limit-form"));
         }

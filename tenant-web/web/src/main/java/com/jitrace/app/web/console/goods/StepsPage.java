@@ -4,7 +4,7 @@ import com.jitrace.app.extension.PackField;
 import com.jitrace.app.extension.PackStepService;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.RecordStep;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.form.PackInputs;
 import com.jitrace.app.web.console.form.PlaceForm;
@@ -94,8 +94,8 @@ public class StepsPage {
             return null;
         }
         String step = pageAddress.text("shown-step");
-        Selection goods =
-                codes.isBlank() && !range.getBatch().isBlank() ? range.selection() : Selection.Codes.of(codes);
+        GoodsSelection goods =
+                codes.isBlank() && !range.getBatch().isBlank() ? range.selection() : GoodsSelection.Codes.of(codes);
         return movementResultMessages.tell(
                 "steps?step=" + pageAddress.encoded(step),
                 ACT,

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.firstlabel.FirstLabelService;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.organisation.approval.SoleApprovalService;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -23,7 +23,7 @@ public class FirstLabelsBean {
     private String count = LABELS_ON_A_SHEET;
     private final FirstLabelService firstLabelService;
     private final GuidePage page;
-    private final ListMessages messages;
+    private final SaveResultMessages saveResultMessages;
     private final MovementResultMessages movementResultMessages;
     private final Shell shell;
 
@@ -31,12 +31,12 @@ public class FirstLabelsBean {
     FirstLabelsBean(
             FirstLabelService firstLabelService,
             GuidePage page,
-            ListMessages messages,
+            SaveResultMessages saveResultMessages,
             MovementResultMessages movementResultMessages,
             Shell shell) {
         this.firstLabelService = firstLabelService;
         this.page = page;
-        this.messages = messages;
+        this.saveResultMessages = saveResultMessages;
         this.movementResultMessages = movementResultMessages;
         this.shell = shell;
     }
@@ -46,7 +46,7 @@ public class FirstLabelsBean {
     }
 
     public @Nullable String orderCodes() {
-        return messages.tell(
+        return saveResultMessages.tell(
                 "start",
                 "guide.codes-ordered",
                 firstLabelService.orderCodes(count.matches("[0-9]{1,9}") ? Integer.parseInt(count) : 0));
@@ -55,7 +55,7 @@ public class FirstLabelsBean {
     public @Nullable String makeLabels() {
         List<FieldFault> faults = firstLabelService.orderLabels();
         page.forget();
-        return faults.isEmpty() ? release() : messages.refuse(faults);
+        return faults.isEmpty() ? release() : saveResultMessages.refuse(faults);
     }
 
     public @Nullable String release() {

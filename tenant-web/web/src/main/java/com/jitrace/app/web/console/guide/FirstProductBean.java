@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.guide;
 
-import com.jitrace.app.goods.catalogue.ProductWords;
+import com.jitrace.app.goods.catalogue.MinimalProductForm;
 import com.jitrace.app.goods.firstlabel.FirstProductService;
-import com.jitrace.app.web.console.catalogue.PicturesBean;
-import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.catalogue.ProductPicturesBean;
+import com.jitrace.app.web.console.form.SaveResultMessages;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -18,14 +18,17 @@ public class FirstProductBean {
     private String name = "";
     private String description = "";
     private final FirstProductService firstProductService;
-    private final PicturesBean pictures;
-    private final ListMessages messages;
+    private final ProductPicturesBean pictures;
+    private final SaveResultMessages saveResultMessages;
 
     @Inject
-    FirstProductBean(FirstProductService firstProductService, PicturesBean pictures, ListMessages messages) {
+    FirstProductBean(
+            FirstProductService firstProductService,
+            ProductPicturesBean pictures,
+            SaveResultMessages saveResultMessages) {
         this.firstProductService = firstProductService;
         this.pictures = pictures;
-        this.messages = messages;
+        this.saveResultMessages = saveResultMessages;
     }
 
     @PostConstruct
@@ -43,10 +46,11 @@ public class FirstProductBean {
 
     public @Nullable String choose() {
         return pictures.finish()
-                ? messages.tell(
+                ? saveResultMessages.tell(
                         "start",
                         "guide.product-saved",
-                        firstProductService.choose(new ProductWords(gtin, name, description), pictures.getHashes()))
+                        firstProductService.choose(
+                                new MinimalProductForm(gtin, name, description), pictures.getHashes()))
                 : null;
     }
 

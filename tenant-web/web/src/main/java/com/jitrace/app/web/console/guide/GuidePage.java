@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.guide;
 
-import com.jitrace.app.goods.firstlabel.FirstLabel;
 import com.jitrace.app.goods.firstlabel.FirstLabelPreviewService;
 import com.jitrace.app.goods.firstlabel.FirstLabelProgressService;
-import com.jitrace.app.insight.numbers.OverviewQueries;
+import com.jitrace.app.goods.firstlabel.FirstLabelStatus;
+import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
 import com.jitrace.app.web.console.label.SvgAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -16,26 +16,26 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class GuidePage {
-    private @Nullable FirstLabel now;
+    private @Nullable FirstLabelStatus now;
     private @Nullable List<FirstLabelPreviewService.ShownLabel> labels;
     private final FirstLabelProgressService firstLabelProgressService;
     private final FirstLabelPreviewService firstLabelPreviewService;
-    private final OverviewQueries overviewQueries;
+    private final GoodsOverviewQueries goodsOverviewQueries;
     private final Shell shell;
 
     @Inject
     GuidePage(
             FirstLabelProgressService firstLabelProgressService,
             FirstLabelPreviewService firstLabelPreviewService,
-            OverviewQueries overviewQueries,
+            GoodsOverviewQueries goodsOverviewQueries,
             Shell shell) {
         this.firstLabelProgressService = firstLabelProgressService;
         this.firstLabelPreviewService = firstLabelPreviewService;
-        this.overviewQueries = overviewQueries;
+        this.goodsOverviewQueries = goodsOverviewQueries;
         this.shell = shell;
     }
 
-    public FirstLabel now() {
+    public FirstLabelStatus now() {
         if (now == null) {
             now = firstLabelProgressService.read();
         }
@@ -69,6 +69,6 @@ public class GuidePage {
     }
 
     public boolean isScanned() {
-        return overviewQueries.checksOf(now().ref(), 0).checks() > 0;
+        return goodsOverviewQueries.checksOf(now().ref(), 0).checks() > 0;
     }
 }

@@ -1,15 +1,15 @@
 package com.jitrace.app.web.console.industry;
 
+import com.jitrace.app.extension.BrandPackSettings;
 import com.jitrace.app.extension.BrandPacks;
 import com.jitrace.app.extension.LabelledValue;
-import com.jitrace.app.extension.PackChoice;
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.extension.PackField;
 import com.jitrace.app.extension.PackLabelStore;
 import com.jitrace.app.extension.PackSettingsService;
 import com.jitrace.app.table.SaveResult;
-import com.jitrace.app.web.console.form.ListMessages;
 import com.jitrace.app.web.console.form.PackInputs;
+import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.spi.BusinessStep;
@@ -32,7 +32,7 @@ public class PacksPage {
 
     private final PackSettingsService packSettingsService;
     private final PackLabelStore packLabelStore;
-    private final ListMessages messages;
+    private final SaveResultMessages saveResultMessages;
     private final PageAddress pageAddress;
     private final Shell shell;
 
@@ -40,12 +40,12 @@ public class PacksPage {
     PacksPage(
             PackSettingsService packSettingsService,
             PackLabelStore packLabelStore,
-            ListMessages messages,
+            SaveResultMessages saveResultMessages,
             PageAddress pageAddress,
             Shell shell) {
         this.packSettingsService = packSettingsService;
         this.packLabelStore = packLabelStore;
-        this.messages = messages;
+        this.saveResultMessages = saveResultMessages;
         this.pageAddress = pageAddress;
         this.shell = shell;
     }
@@ -94,7 +94,7 @@ public class PacksPage {
     }
 
     /** Of the pack that the address names. */
-    public PackChoice choice() {
+    public BrandPackSettings choice() {
         return packSettingsService.choice(pageAddress.text("id"));
     }
 
@@ -113,17 +113,17 @@ public class PacksPage {
     }
 
     public @Nullable String switchOff(String pack) {
-        return messages.tell(
+        return saveResultMessages.tell(
                 "packs",
                 "packs.switched-off",
                 packSettingsService.choose(packSettingsService.choice(pack).switched(false)));
     }
 
     public @Nullable String save() {
-        return messages.tell(
+        return saveResultMessages.tell(
                 "packs",
                 "packs.saved",
-                packSettingsService.choose(new PackChoice(
+                packSettingsService.choose(new BrandPackSettings(
                         pageAddress.text("id"),
                         true,
                         PackInputs.sent("setting"),

@@ -5,7 +5,7 @@ import com.jitrace.app.extension.editing.PackFileEdits;
 import com.jitrace.app.extension.editing.RuleSetDraftService;
 import com.jitrace.app.extension.editing.RuleWording;
 import com.jitrace.app.text.BilingualText;
-import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.spi.Finding;
@@ -48,16 +48,21 @@ public class RuleBean {
 
     private final RulesPage page;
     private final RuleSetDraftService drafts;
-    private final ListMessages messages;
+    private final SaveResultMessages saveResultMessages;
     private final PageAddress pageAddress;
     private final Shell shell;
     private @Nullable List<FactGroup> groups;
 
     @Inject
-    RuleBean(RulesPage page, RuleSetDraftService drafts, ListMessages messages, PageAddress pageAddress, Shell shell) {
+    RuleBean(
+            RulesPage page,
+            RuleSetDraftService drafts,
+            SaveResultMessages saveResultMessages,
+            PageAddress pageAddress,
+            Shell shell) {
         this.page = page;
         this.drafts = drafts;
-        this.messages = messages;
+        this.saveResultMessages = saveResultMessages;
         this.pageAddress = pageAddress;
         this.shell = shell;
     }
@@ -70,9 +75,9 @@ public class RuleBean {
         return page.file().rule(pageAddress.text("id"));
     }
 
-    public List<RulePartBean.Option> points() {
+    public List<RuleSetDialogsBean.Option> points() {
         return Stream.concat(page.steps().stream().map(StepDefinition::id), RuleDefinition.PLATFORM_POINTS.stream())
-                .map(name -> new RulePartBean.Option(name, page.wording().point(name)))
+                .map(name -> new RuleSetDialogsBean.Option(name, page.wording().point(name)))
                 .toList();
     }
 
@@ -94,7 +99,7 @@ public class RuleBean {
     public BilingualText text() {
         return isSent()
                 ? new BilingualText(pageAddress.text("text"), pageAddress.text("chinese-text"))
-                : RulePartBean.asTyped(known().map(RuleDefinition::text).orElse(LocalizedText.EMPTY));
+                : RuleSetDialogsBean.asTyped(known().map(RuleDefinition::text).orElse(LocalizedText.EMPTY));
     }
 
     public List<String> operators() {
@@ -179,7 +184,7 @@ public class RuleBean {
     }
 
     public @Nullable String save() {
-        return messages.tell(
+        return saveResultMessages.tell(
                 RulesPage.PAGE,
                 "own-rules.saved",
                 drafts.saveRule(new PackFileEdits.RuleInput(

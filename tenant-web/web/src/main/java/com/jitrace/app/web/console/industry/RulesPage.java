@@ -1,13 +1,13 @@
 package com.jitrace.app.web.console.industry;
 
 import com.jitrace.app.extension.PackDescription;
-import com.jitrace.app.extension.editing.FieldInput;
+import com.jitrace.app.extension.editing.CustomFieldInput;
 import com.jitrace.app.extension.editing.RuleSetDraftService;
 import com.jitrace.app.extension.editing.RuleSetPublicationService;
 import com.jitrace.app.extension.editing.RuleSetService;
 import com.jitrace.app.extension.editing.RuleWording;
-import com.jitrace.app.extension.ruleset.DryRunResult;
-import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.extension.ruleset.RuleDryRunResult;
+import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.spi.Unit;
 import com.jitrace.spi.packfile.FieldDefinition;
@@ -45,12 +45,12 @@ public class RulesPage {
             String sentence,
             String ifMissing,
             boolean countsStock,
-            DryRunResult.@Nullable RuleResult result) {}
+            RuleDryRunResult.@Nullable RuleResult result) {}
 
     private final RuleSetService ruleSets;
     private final RuleSetDraftService drafts;
     private final RuleSetPublicationService publication;
-    private final ListMessages messages;
+    private final SaveResultMessages saveResultMessages;
     private final Shell shell;
     private RuleSetService.@Nullable Overview overview;
     private @Nullable RuleWording wording;
@@ -60,12 +60,12 @@ public class RulesPage {
             RuleSetService ruleSets,
             RuleSetDraftService drafts,
             RuleSetPublicationService publication,
-            ListMessages messages,
+            SaveResultMessages saveResultMessages,
             Shell shell) {
         this.ruleSets = ruleSets;
         this.drafts = drafts;
         this.publication = publication;
-        this.messages = messages;
+        this.saveResultMessages = saveResultMessages;
         this.shell = shell;
     }
 
@@ -114,15 +114,15 @@ public class RulesPage {
     }
 
     public List<RuleRow> rules() {
-        List<DryRunResult.RuleResult> results =
-                overview().dryRun().map(DryRunResult::rules).orElse(List.of());
+        List<RuleDryRunResult.RuleResult> results =
+                overview().dryRun().map(RuleDryRunResult::rules).orElse(List.of());
         return file().rules().stream()
                 .map(rule -> new RuleRow(
                         rule.id(),
                         wording().text(rule),
                         wording().sentence(rule),
                         wording().ifMissing(rule),
-                        DryRunResult.countsStock(rule),
+                        RuleDryRunResult.countsStock(rule),
                         results.stream()
                                 .filter(one -> one.rule().equals(rule.id()))
                                 .findFirst()
@@ -182,7 +182,7 @@ public class RulesPage {
                         ? shell.say("fields.target." + field.target())
                         : wording().point(step),
                 details,
-                file().page().contains(FieldInput.fact(field.target(), step, field.id())));
+                file().page().contains(CustomFieldInput.fact(field.target(), step, field.id())));
     }
 
     /** @param number of a version; 0 for the draft */
@@ -204,7 +204,7 @@ public class RulesPage {
     }
 
     public @Nullable String remove(String part) {
-        return messages.tell(PAGE, "own-rules.removed", drafts.remove(part));
+        return saveResultMessages.tell(PAGE, "own-rules.removed", drafts.remove(part));
     }
 
     public List<PackDescription> templates() {
@@ -212,7 +212,7 @@ public class RulesPage {
     }
 
     public @Nullable String copy(String pack) {
-        return messages.tell(PAGE, "own-rules.copied", drafts.copyTemplate(pack));
+        return saveResultMessages.tell(PAGE, "own-rules.copied", drafts.copyTemplate(pack));
     }
 
     /** @param action "try", "publish" or "discard" */
@@ -220,7 +220,7 @@ public class RulesPage {
         return switch (action) {
             case "try" ->
                 shell.go(PAGE, publication.startDryRun().isPresent() ? "own-rules.trying" : "own-rules.no-draft");
-            case "publish" -> messages.tell(PAGE, "own-rules.published", publication.publish());
+            case "publish" -> saveResultMessages.tell(PAGE, "own-rules.published", publication.publish());
             case "discard" -> {
                 drafts.discard();
                 yield shell.go(PAGE, "own-rules.discarded");

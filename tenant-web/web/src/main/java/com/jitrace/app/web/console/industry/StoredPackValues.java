@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.industry;
 
-import com.jitrace.app.goods.catalogue.ProductFields;
+import com.jitrace.app.goods.catalogue.ProductPackFields;
+import com.jitrace.app.goods.context.ElectronicLabelAddress;
 import com.jitrace.app.goods.context.ElectronicLabelFinder;
-import com.jitrace.app.goods.context.LabelAddress;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -17,14 +17,18 @@ import java.util.stream.Collectors;
 @RequestScoped
 public class StoredPackValues {
     private final ElectronicLabelFinder electronicLabelFinder;
-    private final ProductFields fields;
+    private final ProductPackFields productPackFields;
     private final CurrentUser user;
     private final Shell shell;
 
     @Inject
-    StoredPackValues(ElectronicLabelFinder electronicLabelFinder, ProductFields fields, CurrentUser user, Shell shell) {
+    StoredPackValues(
+            ElectronicLabelFinder electronicLabelFinder,
+            ProductPackFields productPackFields,
+            CurrentUser user,
+            Shell shell) {
         this.electronicLabelFinder = electronicLabelFinder;
-        this.fields = fields;
+        this.productPackFields = productPackFields;
         this.user = user;
         this.shell = shell;
     }
@@ -34,13 +38,13 @@ public class StoredPackValues {
         return electronicLabelFinder
                 .find(
                         user.required().organisation(),
-                        new LabelAddress(gtin, LabelAddress.Selector.PRODUCT, ""),
+                        new ElectronicLabelAddress(gtin, ElectronicLabelAddress.Selector.PRODUCT, ""),
                         List.of())
                 .all();
     }
 
     public String inOneLine(Map<String, String> values) {
-        return fields.labelled(values, shell.text().language()).stream()
+        return productPackFields.labelled(values, shell.text().language()).stream()
                 .map(one -> shell.say("packs.labelled", one.label(), one.value()))
                 .collect(Collectors.joining(" · "));
     }

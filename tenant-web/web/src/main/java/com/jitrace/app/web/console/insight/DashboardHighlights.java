@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.insight;
 
-import com.jitrace.app.insight.numbers.ChangeMarkQueries;
-import com.jitrace.app.insight.numbers.OverviewQueries;
+import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
+import com.jitrace.app.insight.numbers.PageRefreshQueries;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
@@ -17,40 +17,40 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class DashboardHighlights {
-    private final ChangeMarkQueries changeMarkQueries;
-    private final OverviewQueries overviewQueries;
+    private final PageRefreshQueries pageRefreshQueries;
+    private final GoodsOverviewQueries goodsOverviewQueries;
     private final GoodsNameQueries goodsNameQueries;
     private final PageAddress pageAddress;
     private final Map<String, GoodsNameQueries.BatchProduct> products = new HashMap<>();
-    private @Nullable List<ChangeMarkQueries.Happening> newest;
-    private @Nullable List<OverviewQueries.CheckedItem> checked;
+    private @Nullable List<PageRefreshQueries.Happening> newest;
+    private @Nullable List<GoodsOverviewQueries.CheckedItem> checked;
 
     @Inject
     DashboardHighlights(
-            ChangeMarkQueries changeMarkQueries,
-            OverviewQueries overviewQueries,
+            PageRefreshQueries pageRefreshQueries,
+            GoodsOverviewQueries goodsOverviewQueries,
             GoodsNameQueries goodsNameQueries,
             PageAddress pageAddress) {
-        this.changeMarkQueries = changeMarkQueries;
-        this.overviewQueries = overviewQueries;
+        this.pageRefreshQueries = pageRefreshQueries;
+        this.goodsOverviewQueries = goodsOverviewQueries;
         this.goodsNameQueries = goodsNameQueries;
         this.pageAddress = pageAddress;
     }
 
-    public List<ChangeMarkQueries.Happening> newest() {
+    public List<PageRefreshQueries.Happening> newest() {
         if (newest == null) {
-            newest = changeMarkQueries.newest();
+            newest = pageRefreshQueries.newest();
             products.putAll(goodsNameQueries.products(
-                    newest.stream().map(ChangeMarkQueries.Happening::ref).toList()));
+                    newest.stream().map(PageRefreshQueries.Happening::ref).toList()));
         }
         return newest;
     }
 
-    public List<OverviewQueries.CheckedItem> oftenChecked() {
+    public List<GoodsOverviewQueries.CheckedItem> oftenChecked() {
         if (checked == null) {
-            checked = overviewQueries.oftenChecked(pageAddress.text("product"));
+            checked = goodsOverviewQueries.oftenChecked(pageAddress.text("product"));
             products.putAll(goodsNameQueries.products(
-                    checked.stream().map(OverviewQueries.CheckedItem::ref).toList()));
+                    checked.stream().map(GoodsOverviewQueries.CheckedItem::ref).toList()));
         }
         return checked;
     }

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.insight;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.GoodsGroup;
+import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -138,7 +138,7 @@ public class DisplayTexts {
     }
 
     /** Who has the goods, and to whom they are on the way. */
-    public String holders(GoodsGroup goods) {
+    public String holders(GoodsSumKey goods) {
         return party(goods.custodian()) + (goods.isOnTheWay() ? " → " + party(goods.addressee()) : "");
     }
 }

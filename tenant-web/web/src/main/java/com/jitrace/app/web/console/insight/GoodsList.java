@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.insight;
 
 import com.ibm.icu.text.Collator;
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
@@ -32,8 +32,8 @@ public class GoodsList {
     private final GoodsNameQueries goodsNameQueries;
     private final PageAddress pageAddress;
     private final Shell shell;
-    private final GoodsLines lines;
-    private final Map<String, List<GoodsLines.GoodsLine>> pages = new HashMap<>();
+    private final GoodsListWording goodsListWording;
+    private final Map<String, List<GoodsListWording.GoodsLine>> pages = new HashMap<>();
     private @Nullable List<FilterOption> countries;
     private @Nullable List<FilterOption> holders;
     private long movable = -1;
@@ -44,12 +44,12 @@ public class GoodsList {
             GoodsNameQueries goodsNameQueries,
             PageAddress pageAddress,
             Shell shell,
-            GoodsLines lines) {
+            GoodsListWording goodsListWording) {
         this.goodsListQueries = goodsListQueries;
         this.goodsNameQueries = goodsNameQueries;
         this.pageAddress = pageAddress;
         this.shell = shell;
-        this.lines = lines;
+        this.goodsListWording = goodsListWording;
     }
 
     private GoodsFilter filter() {
@@ -68,18 +68,18 @@ public class GoodsList {
                 stage);
     }
 
-    public RowSource<GoodsLines.GoodsLine> rows() {
-        return query -> lines.page(filter(), query);
+    public RowSource<GoodsListWording.GoodsLine> rows() {
+        return query -> goodsListWording.page(filter(), query);
     }
 
     /** The rows that have been at this stage longest. */
-    public List<GoodsLines.GoodsLine> oldest(String stage, int rowsMax) {
+    public List<GoodsListWording.GoodsLine> oldest(String stage, int rowsMax) {
         return pages.computeIfAbsent(
-                stage + rowsMax, asked -> lines.oldest(filter(GoodsFilter.Stage.valueOf(stage)), rowsMax));
+                stage + rowsMax, asked -> goodsListWording.oldest(filter(GoodsFilter.Stage.valueOf(stage)), rowsMax));
     }
 
     /** Whether a row of this page that can be chosen has recalled items. */
-    public boolean anyRecalled(List<GoodsLines.GoodsLine> page) {
+    public boolean anyRecalled(List<GoodsListWording.GoodsLine> page) {
         return page.stream().anyMatch(line -> line.goods().movable() && line.recalled() > 0);
     }
 
@@ -92,9 +92,9 @@ public class GoodsList {
     }
 
     /** The goods of the ticked rows, or of all rows but those without a tick; empty when they have changed since the page was made. */
-    public Optional<Selection> chosen() {
+    public Optional<GoodsSelection> chosen() {
         if (!pageAddress.texts("unit").isEmpty()) {
-            return Optional.of(new Selection.Codes(pageAddress.texts("unit")));
+            return Optional.of(new GoodsSelection.Codes(pageAddress.texts("unit")));
         }
         Set<String> ticked = Set.copyOf(pageAddress.texts("row"));
         return pageAddress.text("all").isEmpty()

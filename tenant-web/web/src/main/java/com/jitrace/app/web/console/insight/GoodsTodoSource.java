@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.insight;
 import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.supply.decision.GateVerdictKind;
 import com.jitrace.app.supply.receiving.GateFeedbackService;
 import com.jitrace.app.web.console.layout.Navigation;
@@ -43,7 +43,7 @@ class GoodsTodoSource implements TodoSource {
     }
 
     @Override
-    public List<Todo> forPerson(SignedIn who) {
+    public List<Todo> forPerson(SignedInUser who) {
         List<Todo> all = new ArrayList<>();
         if (navigation.allows("goods")) {
             add(

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.insight;
 
-import com.jitrace.app.insight.numbers.OverviewQueries;
+import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
 import com.jitrace.app.insight.numbers.StockFigures;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.json.JsonFactory;
@@ -42,7 +42,7 @@ public class NumbersPage {
         }
     }
 
-    private final OverviewQueries overviewQueries;
+    private final GoodsOverviewQueries goodsOverviewQueries;
     private final DisplayTexts displayTexts;
     private final PageAddress pageAddress;
     private final Shell shell;
@@ -50,8 +50,12 @@ public class NumbersPage {
     private @Nullable PlaceMap map;
 
     @Inject
-    NumbersPage(OverviewQueries overviewQueries, DisplayTexts displayTexts, PageAddress pageAddress, Shell shell) {
-        this.overviewQueries = overviewQueries;
+    NumbersPage(
+            GoodsOverviewQueries goodsOverviewQueries,
+            DisplayTexts displayTexts,
+            PageAddress pageAddress,
+            Shell shell) {
+        this.goodsOverviewQueries = goodsOverviewQueries;
         this.displayTexts = displayTexts;
         this.pageAddress = pageAddress;
         this.shell = shell;
@@ -148,23 +152,24 @@ public class NumbersPage {
     }
 
     private List<FigureLine> read(String by) {
-        OverviewQueries.Cut cut = new OverviewQueries.Cut(
+        GoodsOverviewQueries.Cut cut = new GoodsOverviewQueries.Cut(
                 days(),
                 pageAddress.text(pageAddress.page().equals("product") ? "id" : "product"),
                 pageAddress.text("place"));
         return switch (by) {
             case "product" ->
                 largestFirst(lines(
-                        overviewQueries.byProduct(cut),
+                        goodsOverviewQueries.byProduct(cut),
                         GoodsNameQueries.BatchProduct::id,
                         GoodsNameQueries.BatchProduct::name));
-            case "partner" -> largestFirst(lines(overviewQueries.byHolder(cut), party -> party, displayTexts::party));
+            case "partner" ->
+                largestFirst(lines(goodsOverviewQueries.byHolder(cut), party -> party, displayTexts::party));
             case "time" ->
-                lines(new TreeMap<>(overviewQueries.byDay(cut)).descendingMap(), day -> "", LocalDate::toString)
+                lines(new TreeMap<>(goodsOverviewQueries.byDay(cut)).descendingMap(), day -> "", LocalDate::toString)
                         .toList();
             default ->
                 largestFirst(lines(
-                        overviewQueries.byRegion(cut),
+                        goodsOverviewQueries.byRegion(cut),
                         code -> code,
                         code -> code.isEmpty() ? shell.say("goods.no-place") : displayTexts.region(code)));
         };

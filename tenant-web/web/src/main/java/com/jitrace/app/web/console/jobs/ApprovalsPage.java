@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.jobs;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.approval.ApprovalService;
-import com.jitrace.app.web.console.layout.ApprovalWords;
+import com.jitrace.app.web.console.layout.ApprovalWording;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -20,11 +20,11 @@ public class ApprovalsPage {
     private final CurrentUser user;
     private final Shell shell;
     private @Nullable List<Row> rows;
-    private final ApprovalWords words;
+    private final ApprovalWording approvalWording;
 
     @Inject
-    ApprovalsPage(ApprovalService approvalService, CurrentUser user, Shell shell, ApprovalWords words) {
-        this.words = words;
+    ApprovalsPage(ApprovalService approvalService, CurrentUser user, Shell shell, ApprovalWording approvalWording) {
+        this.approvalWording = approvalWording;
         this.approvalService = approvalService;
         this.user = user;
         this.shell = shell;
@@ -90,7 +90,7 @@ public class ApprovalsPage {
         String state = request.state().name().toLowerCase(Locale.ROOT);
         return new Row(
                 request.id(),
-                words.asked(request),
+                approvalWording.asked(request),
                 request.askedByName(),
                 request.askedAt(),
                 state,

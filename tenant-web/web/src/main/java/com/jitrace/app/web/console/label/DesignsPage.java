@@ -6,7 +6,7 @@ import com.jitrace.app.goods.label.LabelProofService;
 import com.jitrace.app.goods.label.LabelStock;
 import com.jitrace.app.goods.label.Symbology;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -37,18 +37,18 @@ public class DesignsPage {
     private final Map<LabelDesign, LabelPreview> previews = new HashMap<>();
     private final LabelDesignService labelDesignService;
     private final LabelProofService labelProofService;
-    private final ListMessages messages;
+    private final SaveResultMessages saveResultMessages;
     private final Shell shell;
 
     @Inject
     DesignsPage(
             LabelDesignService labelDesignService,
             LabelProofService labelProofService,
-            ListMessages messages,
+            SaveResultMessages saveResultMessages,
             Shell shell) {
         this.labelDesignService = labelDesignService;
         this.labelProofService = labelProofService;
-        this.messages = messages;
+        this.saveResultMessages = saveResultMessages;
         this.shell = shell;
     }
 
@@ -93,7 +93,7 @@ public class DesignsPage {
     public @Nullable String save() {
         return switch (labelDesignService.save(shell.parameter("id"), typed())) {
             case LabelDesignService.Saved saved -> shell.go("designs?id=" + saved.id(), "labels.saved");
-            case LabelDesignService.NotSaved not -> messages.refuse(not.faults());
+            case LabelDesignService.NotSaved not -> saveResultMessages.refuse(not.faults());
         };
     }
 

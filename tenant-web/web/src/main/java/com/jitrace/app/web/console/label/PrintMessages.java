@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.label;
 
 import com.jitrace.app.goods.printing.PrintOrder;
 import com.jitrace.app.goods.printing.PrintResult;
-import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 /** Shows why a step of a print order was not taken. */
 @RequestScoped
 class PrintMessages {
-    private final ListMessages messages;
+    private final SaveResultMessages saveResultMessages;
     private final Shell shell;
 
     @Inject
-    PrintMessages(ListMessages messages, Shell shell) {
-        this.messages = messages;
+    PrintMessages(SaveResultMessages saveResultMessages, Shell shell) {
+        this.saveResultMessages = saveResultMessages;
         this.shell = shell;
     }
 
@@ -27,7 +27,7 @@ class PrintMessages {
             case PrintResult.Done<T> done -> {
                 return Optional.of(done.value());
             }
-            case PrintResult.Refused<T> refused -> messages.refuse(refused.faults());
+            case PrintResult.Refused<T> refused -> saveResultMessages.refuse(refused.faults());
             case PrintResult.Unknown<T> unknown -> shell.refuse(shell.say("print.unknown"));
         }
         return Optional.empty();

@@ -2,10 +2,10 @@ package com.jitrace.app.web.console.label;
 
 import com.jitrace.app.goods.printing.PrintOrder;
 import com.jitrace.app.goods.printing.PrintOrderViewService;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.web.console.form.ItemNumberConversion;
 import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
@@ -75,11 +75,11 @@ public class PrintOrderPage {
     }
 
     public String range(PrintOrder one) {
-        return new ItemNumbers(one.ref(), one.span().first(), one.span().last()).in(shell.text());
+        return new ItemNumberRange(one.ref(), one.span().first(), one.span().last()).in(shell.text());
     }
 
     /** As a report takes them. */
-    public String numbers(Pieces items) {
+    public String numbers(ItemSet items) {
         return items.stretches().stream()
                 .map(one ->
                         ItemNumberConversion.of(one.span().first(), one.span().last()))

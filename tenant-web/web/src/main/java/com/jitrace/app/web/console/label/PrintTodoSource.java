@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.label;
 
 import com.jitrace.app.goods.printing.PrintOrderViewService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
@@ -23,7 +23,7 @@ class PrintTodoSource implements TodoSource {
     }
 
     @Override
-    public List<Todo> forPerson(SignedIn who) {
+    public List<Todo> forPerson(SignedInUser who) {
         return who.has(Role.BRAND_ADMIN)
                 ? printOrderViewService.toAccept().stream()
                         .map(order -> new Todo(

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.layout;
 
-import com.jitrace.app.insight.stock.OwnTradeQueries;
+import com.jitrace.app.insight.stock.OrganisationWorkloadQueries;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.notification.Notification;
@@ -26,7 +26,7 @@ public class HomePage {
     private final OpenTasks tasks;
     private @Nullable List<Notification> unseen;
     private @Nullable List<Todo> todo;
-    private final OwnTradeQueries ownTradeQueries;
+    private final OrganisationWorkloadQueries organisationWorkloadQueries;
 
     @Inject
     HomePage(
@@ -34,8 +34,8 @@ public class HomePage {
             Notifications notifications,
             Shell shell,
             OpenTasks tasks,
-            OwnTradeQueries ownTradeQueries) {
-        this.ownTradeQueries = ownTradeQueries;
+            OrganisationWorkloadQueries organisationWorkloadQueries) {
+        this.organisationWorkloadQueries = organisationWorkloadQueries;
         this.user = user;
         this.notifications = notifications;
         this.shell = shell;
@@ -50,7 +50,7 @@ public class HomePage {
 
     /** A brand, or a contract manufacturer. */
     public boolean isReleasing() {
-        return isBrand() || ownTradeQueries.profile().releases();
+        return isBrand() || organisationWorkloadQueries.profile().releases();
     }
 
     public boolean isMovingGoods() {

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.layout;
 
-import com.jitrace.app.insight.numbers.ChangeMarkQueries;
-import com.jitrace.app.insight.stock.OwnTradeQueries;
+import com.jitrace.app.insight.numbers.PageRefreshQueries;
+import com.jitrace.app.insight.stock.OrganisationWorkloadQueries;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.web.manual.ManualTopics;
 import com.jitrace.app.web.security.PageAccess;
@@ -47,29 +47,29 @@ public class Navigation {
     public record MenuLink(String page, String label, String icon, String pages, boolean current) {}
 
     private final CurrentUser user;
-    private final ChangeMarkQueries changeMarkQueries;
+    private final PageRefreshQueries pageRefreshQueries;
     private final PageAddress pageAddress;
     private final Shell shell;
-    private final OwnTradeQueries ownTradeQueries;
+    private final OrganisationWorkloadQueries organisationWorkloadQueries;
     private long jobs = -1;
     private @Nullable List<Menu.Section> sections;
 
     @Inject
     Navigation(
             CurrentUser user,
-            ChangeMarkQueries changeMarkQueries,
+            PageRefreshQueries pageRefreshQueries,
             PageAddress pageAddress,
             Shell shell,
-            OwnTradeQueries ownTradeQueries) {
-        this.ownTradeQueries = ownTradeQueries;
+            OrganisationWorkloadQueries organisationWorkloadQueries) {
+        this.organisationWorkloadQueries = organisationWorkloadQueries;
         this.user = user;
-        this.changeMarkQueries = changeMarkQueries;
+        this.pageRefreshQueries = pageRefreshQueries;
         this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
     public boolean hasParts() {
-        return ownTradeQueries.profile().parts();
+        return organisationWorkloadQueries.profile().parts();
     }
 
     private Stream<Menu.Section> sections() {
@@ -78,8 +78,8 @@ public class Navigation {
                     listPage(),
                     user.required(),
                     Menu.isForParts(pageAddress.page())
-                            ? ownTradeQueries.profile().withParts()
-                            : ownTradeQueries.profile());
+                            ? organisationWorkloadQueries.profile().withParts()
+                            : organisationWorkloadQueries.profile());
         }
         return sections.stream();
     }
@@ -114,7 +114,7 @@ public class Navigation {
     public record PageGroup(String label, List<String> pages) {}
 
     public List<PageGroup> withoutTabs() {
-        return Menu.withoutTabs(user.required(), ownTradeQueries.profile()).stream()
+        return Menu.withoutTabs(user.required(), organisationWorkloadQueries.profile()).stream()
                 .map(one -> new PageGroup(shell.say("menu." + one.name()), one.pages()))
                 .toList();
     }
@@ -131,14 +131,14 @@ public class Navigation {
 
     public long jobs() {
         if (jobs < 0) {
-            jobs = changeMarkQueries.openJobs();
+            jobs = pageRefreshQueries.openJobs();
         }
         return jobs;
     }
 
     /** What {@link PulseServlet} answers as long as this page is up to date. */
     public String stamp() {
-        return changeMarkQueries.stampWith(pageAddress.text("transport"));
+        return pageRefreshQueries.stampWith(pageAddress.text("transport"));
     }
 
     /** The first letters of a name's first two words. */

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.layout;
 
 import com.jitrace.app.consumer.report.ReportHandlingService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.inject.Instance;
@@ -18,7 +18,7 @@ class OpenTasks {
     private final ReportHandlingService reportHandlingService;
     private final Instance<TodoSource> waiting;
     private final Shell shell;
-    private final ApprovalWords words;
+    private final ApprovalWording approvalWording;
 
     @Inject
     OpenTasks(
@@ -26,8 +26,8 @@ class OpenTasks {
             ReportHandlingService reportHandlingService,
             Instance<TodoSource> waiting,
             Shell shell,
-            ApprovalWords words) {
-        this.words = words;
+            ApprovalWording approvalWording) {
+        this.approvalWording = approvalWording;
         this.approvalService = approvalService;
         this.reportHandlingService = reportHandlingService;
         this.waiting = waiting;
@@ -35,12 +35,12 @@ class OpenTasks {
     }
 
     /** The most urgent first. */
-    List<Todo> of(SignedIn who) {
+    List<Todo> of(SignedInUser who) {
         List<Todo> all = new ArrayList<>();
         approvalService
                 .waitingFor(who)
-                .forEach(request ->
-                        all.add(new Todo(shell.say("home.decide", words.asked(request)), "/console/tasks.xhtml")));
+                .forEach(request -> all.add(
+                        new Todo(shell.say("home.decide", approvalWording.asked(request)), "/console/tasks.xhtml")));
         boolean readsReports = who.has(Role.BRAND_USER) || who.has(Role.BRAND_ADMIN) || who.has(Role.OPERATOR);
         long unread = readsReports ? reportHandlingService.waiting() : 0;
         if (unread > 0) {

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.layout;
 
-import com.jitrace.app.insight.numbers.ChangeMarkQueries;
+import com.jitrace.app.insight.numbers.PageRefreshQueries;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
@@ -14,16 +14,16 @@ import java.util.Objects;
 public class PulseServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
-    private final transient ChangeMarkQueries changeMarkQueries;
+    private final transient PageRefreshQueries pageRefreshQueries;
 
     @Inject
-    public PulseServlet(ChangeMarkQueries changeMarkQueries) {
-        this.changeMarkQueries = changeMarkQueries;
+    public PulseServlet(PageRefreshQueries pageRefreshQueries) {
+        this.pageRefreshQueries = pageRefreshQueries;
     }
 
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        String stamp = changeMarkQueries.stampWith(Objects.requireNonNullElse(request.getParameter("transport"), ""));
+        String stamp = pageRefreshQueries.stampWith(Objects.requireNonNullElse(request.getParameter("transport"), ""));
         response.setContentType("text/plain; charset=utf-8");
         response.getWriter().write(stamp);
     }

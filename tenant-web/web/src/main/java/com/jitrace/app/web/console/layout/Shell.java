@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.layout;
 
-import com.jitrace.app.insight.stock.OwnTradeQueries;
+import com.jitrace.app.insight.stock.OrganisationWorkloadQueries;
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.MinuteFormat;
 import com.jitrace.app.text.Texts;
@@ -40,7 +40,7 @@ public class Shell {
 
     private final CurrentUser user;
     private final SignInFlow signInFlow;
-    private final OwnTradeQueries ownTradeQueries;
+    private final OrganisationWorkloadQueries organisationWorkloadQueries;
     private final WebSettings settings;
     private final PasskeySignIn passkeySignIn;
     private @Nullable Texts texts;
@@ -50,12 +50,12 @@ public class Shell {
     Shell(
             CurrentUser user,
             SignInFlow signInFlow,
-            OwnTradeQueries ownTradeQueries,
+            OrganisationWorkloadQueries organisationWorkloadQueries,
             WebSettings settings,
             PasskeySignIn passkeySignIn) {
         this.user = user;
         this.signInFlow = signInFlow;
-        this.ownTradeQueries = ownTradeQueries;
+        this.organisationWorkloadQueries = organisationWorkloadQueries;
         this.settings = settings;
         this.passkeySignIn = passkeySignIn;
     }
@@ -93,7 +93,7 @@ public class Shell {
 
     /** Items that a use case names as {@code 7F3KQ/11}, counted from 1. */
     public String items(String names) {
-        return ItemNumbers.forPeople(names, text());
+        return ItemNumberRange.forPeople(names, text());
     }
 
     /** The page on which the signed-in person moves goods. */
@@ -102,11 +102,11 @@ public class Shell {
     }
 
     public String userName() {
-        return user.who().map(SignedIn::displayName).orElse("");
+        return user.who().map(SignedInUser::displayName).orElse("");
     }
 
     public String organisation() {
-        return user.who().map(SignedIn::organisationName).orElse("");
+        return user.who().map(SignedInUser::organisationName).orElse("");
     }
 
     /** light, dark, or "" for the choice of the system. */
@@ -179,7 +179,7 @@ public class Shell {
 
     /** The organisation's time zone. */
     public ZoneId zone() {
-        return ownTradeQueries.profile().zone();
+        return organisationWorkloadQueries.profile().zone();
     }
 
     /** The nonce of PrimeFaces for the forms of open pages. Other pages read it from the view scope, which needs a session. */
@@ -210,7 +210,7 @@ public class Shell {
 
     /** Goes to the page that the signed-in person sees first. */
     public String start() {
-        return Menu.start(user.required(), ownTradeQueries.profile()) + "?faces-redirect=true";
+        return Menu.start(user.required(), organisationWorkloadQueries.profile()) + "?faces-redirect=true";
     }
 
     @Nullable

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.line;
 
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.packing.PackingStation;
 import com.jitrace.app.goods.packing.ScanPackingService;
 import com.jitrace.app.web.console.form.PlaceForm;
@@ -55,7 +55,7 @@ public class PackPage {
         if (!placeField.accept(place)) {
             return null;
         }
-        List<Refusal> refusals = scanPackingService.start(new PackingStation.Setup(
+        List<MovementRefusal> refusals = scanPackingService.start(new PackingStation.Setup(
                 each == null ? 0 : each, cases == null ? 0 : cases, numbered, lot, place.where()));
         return refusals.isEmpty()
                 ? shell.go("pack", "line.ready")

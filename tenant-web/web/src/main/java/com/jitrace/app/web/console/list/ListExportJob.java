@@ -22,13 +22,13 @@ import org.jsoup.nodes.Element;
 /** The job that exports a long list. It asks the page's own beans, with the address that the user had. */
 @ApplicationScoped
 class ListExportJob implements JobHandler {
-    private final DeclaredLists declared;
+    private final FaceletListReader faceletListReader;
     private final PageAddress pageAddress;
     private final Shell shell;
 
     @Inject
-    ListExportJob(DeclaredLists declared, PageAddress pageAddress, Shell shell) {
-        this.declared = declared;
+    ListExportJob(FaceletListReader faceletListReader, PageAddress pageAddress, Shell shell) {
+        this.faceletListReader = faceletListReader;
         this.pageAddress = pageAddress;
         this.shell = shell;
     }
@@ -40,17 +40,17 @@ class ListExportJob implements JobHandler {
 
     @Override
     public JobResult run(JobRun run) throws IOException {
-        ExportOrder order = ExportOrder.of(run.parameters());
+        ListExportOrder order = ListExportOrder.of(run.parameters());
         Optional<Element> list = PageAccess.allows(order.path(), run.who())
-                ? declared.find(order.path(), order.list())
+                ? faceletListReader.find(order.path(), order.list())
                 : Optional.empty();
         if (list.isEmpty()) {
             return new JobResult.NotDone("list.gone", "");
         }
         pageAddress.assume(URI.create(order.address()));
         shell.assume(order.language());
-        ListReader reader = declared.reader(list.get());
-        ListAddress address = new ListAddress(pageAddress, list.get().hasAttr("prefixed") ? order.list() + "." : "");
+        ListReader reader = faceletListReader.reader(list.get());
+        ListUrlState address = new ListUrlState(pageAddress, list.get().hasAttr("prefixed") ? order.list() + "." : "");
         ListRows<?> rows = reader.read(address.query().upTo(ListExportService.ROWS_MAX));
         if (rows.total() > ListExportService.ROWS_MAX) {
             return new JobResult.NotDone("list.too-long", shell.number(ListExportService.ROWS_MAX));

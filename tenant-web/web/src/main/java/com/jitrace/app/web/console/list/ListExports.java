@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.list;
 import com.jitrace.app.insight.export.ListExportService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.table.SheetFormat;
+import com.jitrace.app.table.SpreadsheetOutputFormat;
 import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -50,11 +50,11 @@ class ListExports {
             return;
         }
         ListModel list = offered.get();
-        ExportOrder order = new ExportOrder(
+        ListExportOrder order = new ListExportOrder(
                 pageAddress.address(),
                 asked.group(1),
                 list.exportedColumns(),
-                SheetFormat.valueOf(asked.group(2).toUpperCase(Locale.ROOT)),
+                SpreadsheetOutputFormat.valueOf(asked.group(2).toUpperCase(Locale.ROOT)),
                 shell.text().language());
         List<String> ticked = pageAddress.texts(PageLists.TICKED);
         boolean asJob = faces.isPostback() && !user.required().has(Role.AUDITOR);
@@ -82,7 +82,7 @@ class ListExports {
     }
 
     /** The file is complete before its first byte is sent, so that a failure cannot look like a short list. */
-    private void send(FacesContext faces, ListModel list, ExportOrder order, List<?> rows) throws IOException {
+    private void send(FacesContext faces, ListModel list, ListExportOrder order, List<?> rows) throws IOException {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         list.reader().export(file, order.format(), order.columns(), rows.stream());
         listExportService.log(order.fileName());

@@ -21,7 +21,7 @@ public final class ListModel extends LazyDataModel<Object> {
     private static final int UNSEARCHED_ROWS_MAX = 10;
 
     private final transient Shell shell;
-    private final transient ListAddress address;
+    private final transient ListUrlState address;
     private final transient List<ListColumn> columns;
     private final transient ListReader reader;
     private final transient ListRows<?> page;
@@ -29,7 +29,7 @@ public final class ListModel extends LazyDataModel<Object> {
 
     ListModel(FacesContext faces, ListTable table, PageAddress pageAddress, Shell shell) {
         this.shell = shell;
-        address = new ListAddress(pageAddress, table.prefix());
+        address = new ListUrlState(pageAddress, table.prefix());
         columns = table.getChildren().stream()
                 .filter(child -> child instanceof ListColumn && child.isRendered())
                 .map(ListColumn.class::cast)
@@ -140,7 +140,7 @@ public final class ListModel extends LazyDataModel<Object> {
         return reader;
     }
 
-    ListAddress address() {
+    ListUrlState address() {
         return address;
     }
 

@@ -4,7 +4,7 @@ import com.ibm.icu.text.Collator;
 import com.ibm.icu.text.RuleBasedCollator;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.table.SheetFormat;
+import com.jitrace.app.table.SpreadsheetOutputFormat;
 import jakarta.el.ELContext;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -74,7 +74,8 @@ record ListReader(ELContext context, Object source, List<ColumnValue> columns, L
     }
 
     /** Writes the named columns of these rows. */
-    void export(OutputStream out, SheetFormat format, List<String> names, Stream<?> rows) throws IOException {
+    void export(OutputStream out, SpreadsheetOutputFormat format, List<String> names, Stream<?> rows)
+            throws IOException {
         List<ColumnValue> wanted =
                 columns.stream().filter(column -> names.contains(column.name())).toList();
         format.write(

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.manufacturer;
 
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
-import com.jitrace.app.supply.assembly.AsBuilt;
+import com.jitrace.app.supply.assembly.AsBuiltComparison;
 import com.jitrace.app.supply.assembly.AssemblyService;
 import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.app.web.console.form.PlaceForm;
@@ -40,7 +40,7 @@ public class AssemblePage {
     private String counted = "";
     private boolean moreFollows;
     private final PlaceForm place = new PlaceForm();
-    private @Nullable AsBuilt built;
+    private @Nullable AsBuiltComparison built;
 
     @Inject
     AssemblePage(

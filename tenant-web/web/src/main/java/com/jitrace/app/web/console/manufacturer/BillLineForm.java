@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.manufacturer;
 
 import com.jitrace.app.goods.lot.MaterialUnit;
-import com.jitrace.app.supply.assembly.Bill;
+import com.jitrace.app.supply.assembly.BillOfMaterialView;
 import com.jitrace.app.supply.part.TracingMode;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +14,9 @@ public final class BillLineForm {
     private String tracing = TracingMode.PIECE.name();
 
     /** Empty when quantity or tolerance cannot be read. A material has no pieces to scan, so the form's first choice means its lot. */
-    Optional<Bill.Line> line(MaterialUnit unit, boolean shown) {
+    Optional<BillOfMaterialView.Line> line(MaterialUnit unit, boolean shown) {
         TracingMode chosen = TracingMode.named(tracing).orElse(TracingMode.PIECE);
-        return Bill.Line.read(
+        return BillOfMaterialView.Line.read(
                         part,
                         unit,
                         quantity,

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.manufacturer;
 
-import com.jitrace.app.supply.assembly.Bill;
 import com.jitrace.app.supply.assembly.BillOfMaterialService;
+import com.jitrace.app.supply.assembly.BillOfMaterialView;
 import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.web.console.insight.TraceNames;
 import com.jitrace.app.web.console.layout.Shell;
@@ -29,7 +29,7 @@ public class BillPage {
     private final List<BillLineForm> further =
             Stream.generate(BillLineForm::new).limit(FURTHER_LINES).toList();
     private boolean shown;
-    private @Nullable Optional<Bill> bill;
+    private @Nullable Optional<BillOfMaterialView> bill;
 
     @Inject
     BillPage(BillOfMaterialService billOfMaterialService, TraceNames names, Shell shell) {
@@ -50,7 +50,7 @@ public class BillPage {
         product = shell.parameter("product");
     }
 
-    private Optional<Bill> bill() {
+    private Optional<BillOfMaterialView> bill() {
         if (bill == null) {
             bill = product.isEmpty() ? Optional.empty() : billOfMaterialService.find(product);
         }
@@ -62,7 +62,7 @@ public class BillPage {
     }
 
     public int version() {
-        return bill().map(Bill::version).orElse(0);
+        return bill().map(BillOfMaterialView::version).orElse(0);
     }
 
     public String name() {
@@ -70,7 +70,7 @@ public class BillPage {
     }
 
     public List<Row> rows() {
-        return bill().map(Bill::lines).orElse(List.of()).stream()
+        return bill().map(BillOfMaterialView::lines).orElse(List.of()).stream()
                 .map(line -> new Row(
                         line.part(),
                         names.product(line.part()),
@@ -87,18 +87,19 @@ public class BillPage {
 
     /** Adds the lines as one version; each replaces the one with the same part number. */
     public @Nullable String save() {
-        List<Bill.Line> added = new ArrayList<>();
+        List<BillOfMaterialView.Line> added = new ArrayList<>();
         for (BillLineForm form : Stream.concat(
                         Stream.of(first),
                         further.stream().filter(one -> !one.getPart().isEmpty()))
                 .toList()) {
-            Optional<Bill.Line> line = form.line(billOfMaterialService.unit(form.getPart()), shown);
+            Optional<BillOfMaterialView.Line> line = form.line(billOfMaterialService.unit(form.getPart()), shown);
             if (line.isEmpty()) {
                 return shell.refuse(shell.say("material.amount-form"));
             }
             added.add(line.get());
         }
-        List<Bill.Line> lines = new ArrayList<>(bill().map(Bill::lines).orElse(List.of()));
+        List<BillOfMaterialView.Line> lines =
+                new ArrayList<>(bill().map(BillOfMaterialView::lines).orElse(List.of()));
         lines.removeIf(line -> added.stream().anyMatch(one -> one.part().equals(line.part())));
         lines.addAll(added);
         return save(lines);
@@ -106,7 +107,7 @@ public class BillPage {
 
     /** Shows the part on the product's page, or hides it there. */
     public @Nullable String turn(String turned) {
-        return save(bill().map(Bill::lines).orElse(List.of()).stream()
+        return save(bill().map(BillOfMaterialView::lines).orElse(List.of()).stream()
                 .map(line -> line.part().equals(turned) ? line.shown(!line.shown()) : line)
                 .toList());
     }
@@ -115,13 +116,13 @@ public class BillPage {
         return save(without(gone));
     }
 
-    private List<Bill.Line> without(String gone) {
-        return new ArrayList<>(bill().map(Bill::lines).orElse(List.of()).stream()
+    private List<BillOfMaterialView.Line> without(String gone) {
+        return new ArrayList<>(bill().map(BillOfMaterialView::lines).orElse(List.of()).stream()
                 .filter(line -> !line.part().equals(gone))
                 .toList());
     }
 
-    private @Nullable String save(List<Bill.Line> lines) {
+    private @Nullable String save(List<BillOfMaterialView.Line> lines) {
         BillOfMaterialService.Saving saving = billOfMaterialService.save(product, lines);
         if (saving instanceof BillOfMaterialService.NotSaved not) {
             return shell.refuse(shell.say(not.code()));

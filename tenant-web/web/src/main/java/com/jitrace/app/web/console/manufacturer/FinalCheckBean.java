@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.manufacturer;
 
 import com.jitrace.app.goods.movement.MovementRuling;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.supply.assembly.FinalCheckService;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
 import com.jitrace.app.web.console.layout.Shell;
@@ -31,7 +31,7 @@ public class FinalCheckBean {
 
     /** Records the final check of built items. */
     public @Nullable String release() {
-        List<String> codes = Selection.Codes.of(checked).typed();
+        List<String> codes = GoodsSelection.Codes.of(checked).typed();
         MovementRuling ruling = finalCheckService.release(codes, words);
         if (!ruling.refusals().isEmpty()) {
             return movementResultMessages.tell(

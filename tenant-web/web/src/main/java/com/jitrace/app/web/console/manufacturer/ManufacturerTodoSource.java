@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.manufacturer;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.supply.purchasing.PartOrderService;
 import com.jitrace.app.supply.quality.FaultSeverity;
 import com.jitrace.app.supply.quality.QualityNotice;
@@ -42,7 +42,7 @@ class ManufacturerTodoSource implements TodoSource {
     }
 
     @Override
-    public List<Todo> forPerson(SignedIn who) {
+    public List<Todo> forPerson(SignedInUser who) {
         List<Todo> all = new ArrayList<>();
         boolean brand = who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER);
         if (brand || who.has(Role.CLERK)) {

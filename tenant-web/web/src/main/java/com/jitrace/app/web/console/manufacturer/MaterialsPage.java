@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.manufacturer;
 
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
@@ -68,7 +68,7 @@ public class MaterialsPage {
                             names.product(one.productId()),
                             one.label(),
                             one.unit().written(one.quantity()),
-                            LotDays.text(one.days().expires()),
+                            LotDates.text(one.days().expires()),
                             one.days().isExpiredOn(today)))
                     .sorted(Comparator.comparing(StockedLot::material).thenComparing(StockedLot::expires))
                     .toList();

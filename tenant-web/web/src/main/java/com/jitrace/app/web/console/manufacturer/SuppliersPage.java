@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.manufacturer;
 
+import com.jitrace.app.supply.purchasing.SupplierRatingFigures;
 import com.jitrace.app.supply.purchasing.SupplierRatingQueries;
-import com.jitrace.app.supply.purchasing.SupplyFigures;
 import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class SuppliersPage {
-    private @Nullable List<SupplyFigures> rows;
+    private @Nullable List<SupplierRatingFigures> rows;
 
     private @Nullable List<SupplierRatingQueries.RefusedPiece> refused;
     private final SupplierRatingQueries supplierRatingQueries;
@@ -25,7 +25,7 @@ public class SuppliersPage {
         this.supplierRatingQueries = supplierRatingQueries;
     }
 
-    public List<SupplyFigures> rows() {
+    public List<SupplierRatingFigures> rows() {
         if (rows == null) {
             rows = supplierRatingQueries.all();
         }
@@ -52,7 +52,7 @@ public class SuppliersPage {
         return refused().size() == SupplierRatingQueries.REFUSED_PIECES_MAX;
     }
 
-    public String score(SupplyFigures figures) {
+    public String score(SupplierRatingFigures figures) {
         return figures.score().map(String::valueOf).orElse("–");
     }
 }

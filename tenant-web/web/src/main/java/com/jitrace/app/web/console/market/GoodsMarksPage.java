@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.market;
 
-import com.jitrace.app.goods.mark.GoodsMark;
+import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.goods.mark.GoodsMarkService;
-import com.jitrace.app.goods.mark.GoodsName;
+import com.jitrace.app.goods.mark.MarkTargetInput;
 import com.jitrace.app.goods.mark.MarkedGoods;
 import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
@@ -38,7 +38,7 @@ public class GoodsMarksPage {
 
     @PostConstruct
     void begin() {
-        namedBy = pageAddress.choice("kind", GoodsName.Kind.CODES).name();
+        namedBy = pageAddress.choice("kind", MarkTargetInput.Kind.CODES).name();
         goods = pageAddress.text("code");
     }
 
@@ -47,13 +47,15 @@ public class GoodsMarksPage {
     }
 
     public List<String> marks() {
-        return Stream.of(GoodsMark.STOLEN, GoodsMark.LOST, GoodsMark.TESTER, GoodsMark.NONE)
-                .map(GoodsMark::name)
+        return Stream.of(GoodsMarkKind.STOLEN, GoodsMarkKind.LOST, GoodsMarkKind.TESTER, GoodsMarkKind.NONE)
+                .map(GoodsMarkKind::name)
                 .toList();
     }
 
     public List<String> kinds() {
-        return Stream.of(GoodsName.Kind.values()).map(GoodsName.Kind::name).toList();
+        return Stream.of(MarkTargetInput.Kind.values())
+                .map(MarkTargetInput.Kind::name)
+                .toList();
     }
 
     public @Nullable String save() {
@@ -61,7 +63,9 @@ public class GoodsMarksPage {
             return shell.refuseAt("mark", shell.say("goods-mark.no-mark"));
         }
         return switch (goodsMarkService.mark(
-                new GoodsName(GoodsName.Kind.valueOf(namedBy), goods), GoodsMark.valueOf(mark), words)) {
+                new MarkTargetInput(MarkTargetInput.Kind.valueOf(namedBy), goods),
+                GoodsMarkKind.valueOf(mark),
+                words)) {
             case GoodsMarkService.Marked marked ->
                 shell.go(
                         "marks?page=1",

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.market;
 import com.jitrace.app.channel.inspection.SellerInspectionService;
 import com.jitrace.app.channel.inspection.SellerVisit;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
 import com.jitrace.app.web.console.layout.Shell;
@@ -47,7 +47,7 @@ public class TestPurchaseBean {
                 seller,
                 where.map(PlaceInput::region).orElse(""),
                 where.map(PlaceInput::city).orElse(""),
-                Selection.Codes.of(codes).typed(),
+                GoodsSelection.Codes.of(codes).typed(),
                 words))) {
             case SellerInspectionService.Opened opened -> shell.go("case?id=" + opened.alert(), "visit.opened");
             case SellerInspectionService.NotOpened not -> shell.refuse(shell.say(not.key()));

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.operator;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
@@ -14,25 +14,25 @@ import java.util.List;
 /** Tells operators that an upgrade has brought newer chain rules, and which nodes do not know them yet. */
 @Dependent
 class ChainRulesTodoSource implements TodoSource {
-    private final ChainRules rules;
+    private final ChainRulesVersion rules;
     private final ChainGateway chain;
     private final Shell shell;
 
     @Inject
-    ChainRulesTodoSource(ChainRules rules, ChainGateway chain, Shell shell) {
+    ChainRulesTodoSource(ChainRulesVersion rules, ChainGateway chain, Shell shell) {
         this.rules = rules;
         this.chain = chain;
         this.shell = shell;
     }
 
     @Override
-    public List<Todo> forPerson(SignedIn who) {
+    public List<Todo> forPerson(SignedInUser who) {
         return rules
                 .laggingNodes(chain.rulesOfPeers())
                 .filter(any -> who.has(Role.OPERATOR))
                 .map(nodes -> shell.say(
                         nodes.isEmpty() ? "operating.raise-rules" : "operating.nodes-lag",
-                        ChainRules.NEWEST.version(),
+                        ChainRulesVersion.NEWEST.version(),
                         String.join(", ", nodes)))
                 .map(task -> new Todo(task, "/console/network.xhtml"))
                 .stream()

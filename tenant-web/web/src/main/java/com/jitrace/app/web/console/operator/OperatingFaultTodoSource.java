@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.operator;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.mail.MailWorker;
 import com.jitrace.app.restore.BackupState;
 import com.jitrace.app.web.console.layout.Shell;
@@ -31,7 +31,7 @@ class OperatingFaultTodoSource implements TodoSource {
     }
 
     @Override
-    public List<Todo> forPerson(SignedIn who) {
+    public List<Todo> forPerson(SignedInUser who) {
         if (!who.has(Role.OPERATOR)) {
             return List.of();
         }

@@ -5,7 +5,7 @@ import com.jitrace.app.governance.PartnerInvitationService;
 import com.jitrace.app.governance.PartnerRequest;
 import com.jitrace.app.governance.UnsignedProposalService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
@@ -38,7 +38,7 @@ public class OperatorTodoSource implements TodoSource {
     }
 
     @Override
-    public List<Todo> forPerson(SignedIn who) {
+    public List<Todo> forPerson(SignedInUser who) {
         if (who.has(Role.OPERATOR)) {
             return Stream.of(toSign(), toJudge(), toAdmit())
                     .flatMap(lines -> lines.limit(LINES_MAX))

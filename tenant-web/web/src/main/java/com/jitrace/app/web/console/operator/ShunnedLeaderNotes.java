@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.operator;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.sync.chainstatus.NetworkStatusService;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
@@ -38,7 +38,7 @@ public class ShunnedLeaderNotes implements TodoSource {
     }
 
     @Override
-    public List<Todo> forPerson(SignedIn who) {
+    public List<Todo> forPerson(SignedInUser who) {
         if (!who.has(Role.OPERATOR)) {
             return List.of();
         }

@@ -53,7 +53,7 @@ public class OwnKeyPage {
     public String words() {
         Map<String, String> words = new HashMap<>(shell.text().startingWith("ownkey.script."));
         words.putAll(shell.text().startingWith("may."));
-        return SigningBean.json(words);
+        return OwnKeySigningBean.json(words);
     }
 
     public @Nullable String use() {

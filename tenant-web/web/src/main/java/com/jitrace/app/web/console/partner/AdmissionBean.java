@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.partner;
 
-import com.jitrace.app.geo.TypedAreas;
+import com.jitrace.app.geo.AreaListInput;
 import com.jitrace.app.governance.PartnerInvitationService;
 import com.jitrace.app.governance.PartnerRequest;
 import com.jitrace.app.governance.tier.AdmittingParty;
@@ -10,7 +10,7 @@ import com.jitrace.app.governance.tier.PartnerAdmissionService;
 import com.jitrace.app.governance.tier.PartnerForm;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.PartnerDetails;
-import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public class AdmissionBean {
     private final AdmittingPartyService admittingPartyService;
     private final PartnerAdmissionService partnerAdmissionService;
-    private final ListMessages messages;
+    private final SaveResultMessages saveResultMessages;
     private final Shell shell;
     private final PartnerDetailsFields details = new PartnerDetailsFields();
     private String under = "";
@@ -44,13 +44,13 @@ public class AdmissionBean {
     AdmissionBean(
             AdmittingPartyService admittingPartyService,
             PartnerAdmissionService partnerAdmissionService,
-            ListMessages messages,
+            SaveResultMessages saveResultMessages,
             Shell shell,
             PartnerInvitationService partnerInvitationService) {
         this.partnerInvitationService = partnerInvitationService;
         this.admittingPartyService = admittingPartyService;
         this.partnerAdmissionService = partnerAdmissionService;
-        this.messages = messages;
+        this.saveResultMessages = saveResultMessages;
         this.shell = shell;
     }
 
@@ -70,7 +70,7 @@ public class AdmissionBean {
         return patron.brand()
                 + patron.right()
                         .map(right -> " · "
-                                + TypedAreas.write(
+                                + AreaListInput.write(
                                         patron.territory().stream().sorted().toList(),
                                         shell.text().language()))
                         .orElse("");
@@ -82,7 +82,7 @@ public class AdmissionBean {
         }
         return switch (partnerAdmissionService.admit(
                 under, new PartnerForm(name, login, reference, kind, places, days, admits, details.details()))) {
-            case PartnerAdmissionService.NotAdmitted not -> messages.refuse(not.faults());
+            case PartnerAdmissionService.NotAdmitted not -> saveResultMessages.refuse(not.faults());
             case PartnerAdmissionService.Admitted admitted ->
                 admitted.token().isPresent()
                         ? show(admitted.token().get())

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.governance.tier.PartnershipOfferService;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.web.console.layout.PageAddress;
@@ -78,7 +78,7 @@ public class BrandsPage implements TodoSource {
     }
 
     @Override
-    public List<Todo> forPerson(SignedIn who) {
+    public List<Todo> forPerson(SignedInUser who) {
         String page = "/console/brands.xhtml";
         return PageAccess.allows(page, who)
                 ? all().stream()

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.governance.tier.PartnerDetailsService;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
@@ -18,16 +18,20 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class PartnerDetailsBean {
     private final PartnerDetailsService service;
-    private final ListMessages messages;
+    private final SaveResultMessages saveResultMessages;
     private final PageAddress pageAddress;
     private final Shell shell;
     private final PartnerDetailsFields details = new PartnerDetailsFields();
     private String name = "";
 
     @Inject
-    PartnerDetailsBean(PartnerDetailsService service, ListMessages messages, PageAddress pageAddress, Shell shell) {
+    PartnerDetailsBean(
+            PartnerDetailsService service,
+            SaveResultMessages saveResultMessages,
+            PageAddress pageAddress,
+            Shell shell) {
         this.service = service;
-        this.messages = messages;
+        this.saveResultMessages = saveResultMessages;
         this.pageAddress = pageAddress;
         this.shell = shell;
     }
@@ -43,7 +47,7 @@ public class PartnerDetailsBean {
     public @Nullable String save() {
         Optional<List<FieldFault>> faults = service.change(pageAddress.text("partner"), name, details.details());
         return faults.isPresent()
-                ? messages.tell(pageAddress.again(), "partners.details-saved", faults.get())
+                ? saveResultMessages.tell(pageAddress.again(), "partners.details-saved", faults.get())
                 : shell.refuse(shell.say("tiers.unknown"));
     }
 

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.governance.tier.PartnerTreeService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
@@ -23,7 +23,7 @@ class StrandedGoodsTodoSource implements TodoSource {
     }
 
     @Override
-    public List<Todo> forPerson(SignedIn who) {
+    public List<Todo> forPerson(SignedInUser who) {
         long items = who.has(Role.BRAND_ADMIN) ? partnerTreeService.strandedItems() : 0;
         return items == 0
                 ? List.of()

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.supply.consent.SupplyConsentService;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
@@ -23,7 +23,7 @@ class SupplyConsentTodoSource implements TodoSource {
     }
 
     @Override
-    public List<Todo> forPerson(SignedIn who) {
+    public List<Todo> forPerson(SignedInUser who) {
         long count = who.has(Role.BRAND_ADMIN) ? consents.countUndecided() : 0;
         return count == 0
                 ? List.of()

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.partner;
 
-import com.jitrace.app.geo.TypedAreas;
+import com.jitrace.app.geo.AreaListInput;
 import com.jitrace.app.governance.territory.TerritoryPeriod;
 import com.jitrace.app.governance.territory.TerritoryService;
-import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.insight.DisplayTexts;
 import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
@@ -28,7 +28,7 @@ public class TerritoryBean {
 
     private final TerritoryService territories;
     private final DisplayTexts displayTexts;
-    private final ListMessages messages;
+    private final SaveResultMessages saveResultMessages;
     private final PageAddress pageAddress;
     private final Shell shell;
     private final Clock clock;
@@ -40,13 +40,13 @@ public class TerritoryBean {
     TerritoryBean(
             TerritoryService territories,
             DisplayTexts displayTexts,
-            ListMessages messages,
+            SaveResultMessages saveResultMessages,
             PageAddress pageAddress,
             Shell shell,
             Clock clock) {
         this.territories = territories;
         this.displayTexts = displayTexts;
-        this.messages = messages;
+        this.saveResultMessages = saveResultMessages;
         this.pageAddress = pageAddress;
         this.shell = shell;
         this.clock = clock;
@@ -67,7 +67,7 @@ public class TerritoryBean {
         return new Row(
                 period.areas().contains("*")
                         ? shell.say("territory.everywhere")
-                        : TypedAreas.write(
+                        : AreaListInput.write(
                                 period.areas().stream().sorted().toList(),
                                 shell.text().language()),
                 shell.say("territory.days", displayTexts.day(period.from()), displayTexts.day(period.until())),
@@ -89,7 +89,7 @@ public class TerritoryBean {
         String party = pageAddress.text("partner");
         return switch (territories.move(party, places, begin)) {
             case TerritoryService.Moved moved -> shell.go("partners?partner=" + party, "territory.moved");
-            case TerritoryService.NotMoved not -> messages.refuse(not.faults());
+            case TerritoryService.NotMoved not -> saveResultMessages.refuse(not.faults());
             case TerritoryService.UnknownPartner unknown -> shell.refuse(shell.say("tiers.unknown"));
         };
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.partner;
 
-import com.jitrace.app.geo.TypedAreas;
+import com.jitrace.app.geo.AreaListInput;
 import com.jitrace.app.governance.tier.PartnerTreeService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -92,7 +92,7 @@ public class TiersPage {
 
     /** All its places, as the import reads them back. */
     public String area(PartnerTreeService.TierRow row) {
-        return TypedAreas.write(row.territory(), shell.text().language());
+        return AreaListInput.write(row.territory(), shell.text().language());
     }
 
     /** Whether anybody can read a question to this partner. */

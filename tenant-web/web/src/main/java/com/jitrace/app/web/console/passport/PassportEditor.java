@@ -11,7 +11,7 @@ import com.jitrace.app.passport.subject.ProductIdentifier;
 import com.jitrace.app.passport.version.Passport;
 import com.jitrace.app.passport.writing.PassportResult;
 import com.jitrace.app.passport.writing.PassportService;
-import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.spi.PassportField;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public class PassportEditor {
     private final PassportListService passportListService;
     private final PassportService passportService;
-    private final ListMessages messages;
+    private final SaveResultMessages saveResultMessages;
     private final PageAddress pageAddress;
     private final Shell shell;
     private Optional<OwnPassport> found = Optional.empty();
@@ -46,12 +46,12 @@ public class PassportEditor {
     PassportEditor(
             PassportListService passportListService,
             PassportService passportService,
-            ListMessages messages,
+            SaveResultMessages saveResultMessages,
             PageAddress pageAddress,
             Shell shell) {
         this.passportListService = passportListService;
         this.passportService = passportService;
-        this.messages = messages;
+        this.saveResultMessages = saveResultMessages;
         this.pageAddress = pageAddress;
         this.shell = shell;
     }
@@ -189,7 +189,7 @@ public class PassportEditor {
                                 PassportChange.of(asked(), Map.of()),
                                 shell.text().language())
                         instanceof PassportResult.NotWritten not
-                ? messages.refuse(not.faults())
+                ? saveResultMessages.refuse(not.faults())
                 : shell.go("passports", "draft.discarded");
     }
 
@@ -215,7 +215,7 @@ public class PassportEditor {
 
     private @Nullable String tell(PassportResult outcome) {
         return switch (outcome) {
-            case PassportResult.NotWritten not -> messages.refuse(not.faults());
+            case PassportResult.NotWritten not -> saveResultMessages.refuse(not.faults());
             case PassportResult.Written written ->
                 shell.go("passports", written.versions() == 0 ? "passports.unchanged" : "passports.saved");
             case PassportResult.Drafted drafted
@@ -224,7 +224,7 @@ public class PassportEditor {
             case PassportResult.Drafted drafted -> {
                 begin();
                 shell.refuse(shell.say("passports.draft-problems"));
-                yield messages.refuse(drafted.problems());
+                yield saveResultMessages.refuse(drafted.problems());
             }
         };
     }

@@ -2,10 +2,10 @@ package com.jitrace.app.web.console.passport;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.passport.grant.PassportGrant;
 import com.jitrace.app.passport.grant.PassportGrantService;
-import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class PassportKeysPage {
     private final PassportGrantService passportGrantService;
-    private final ListMessages messages;
+    private final SaveResultMessages saveResultMessages;
     private final CurrentUser user;
     private final PageAddress pageAddress;
     private final Shell shell;
@@ -30,18 +30,18 @@ public class PassportKeysPage {
     private String subject = "";
     private String days = "365";
     private String key = "";
-    private final Map<Grantor, Boolean> suspended = new HashMap<>();
+    private final Map<AccessGrantor, Boolean> suspended = new HashMap<>();
     private @Nullable List<PassportGrant> grants;
 
     @Inject
     PassportKeysPage(
             PassportGrantService passportGrantService,
-            ListMessages messages,
+            SaveResultMessages saveResultMessages,
             CurrentUser user,
             PageAddress pageAddress,
             Shell shell) {
         this.passportGrantService = passportGrantService;
-        this.messages = messages;
+        this.saveResultMessages = saveResultMessages;
         this.user = user;
         this.pageAddress = pageAddress;
         this.shell = shell;
@@ -70,7 +70,7 @@ public class PassportKeysPage {
     public @Nullable String grant() {
         return switch (passportGrantService.grant(
                 holder, audience, subject, days.matches("[0-9]{1,9}") ? Integer.parseInt(days) : 0)) {
-            case PassportGrantService.NotGranted not -> messages.refuse(not.faults());
+            case PassportGrantService.NotGranted not -> saveResultMessages.refuse(not.faults());
             case PassportGrantService.Granted granted -> {
                 key = granted.key();
                 grants = null;

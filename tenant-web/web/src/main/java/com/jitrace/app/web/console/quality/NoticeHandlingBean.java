@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public class NoticeHandlingBean {
     private final QualityNoticePage page;
     private final NoticeHandlingService noticeHandlingService;
-    private final RecallWordsBean wordsForm;
+    private final RecallTextsBean wordsForm;
     private final Shell shell;
     private String reason = "";
     private String remedy = "";
@@ -25,7 +25,7 @@ public class NoticeHandlingBean {
     NoticeHandlingBean(
             QualityNoticePage page,
             NoticeHandlingService noticeHandlingService,
-            RecallWordsBean wordsForm,
+            RecallTextsBean wordsForm,
             Shell shell) {
         this.page = page;
         this.noticeHandlingService = noticeHandlingService;

@@ -2,9 +2,9 @@ package com.jitrace.app.web.console.quality;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.supply.hold.StandardWords;
+import com.jitrace.app.supply.hold.StandardHoldReasons;
 import com.jitrace.app.supply.quality.NoticeGoods;
-import com.jitrace.app.supply.quality.NoticeRecall;
+import com.jitrace.app.supply.quality.NoticeRecallState;
 import com.jitrace.app.supply.quality.QualityNotice;
 import com.jitrace.app.supply.quality.QualityNoticeViewService;
 import com.jitrace.app.supply.trace.TraceOrigin;
@@ -79,7 +79,7 @@ public class QualityNoticePage {
         return shell.say(stateKey(notice(), qualityNoticeViewService.readRecall(notice())));
     }
 
-    static String stateKey(QualityNotice notice, NoticeRecall recall) {
+    static String stateKey(QualityNotice notice, NoticeRecallState recall) {
         if (notice.endedAt() > 0 && notice.isOpen()) {
             return "quality.state.ended";
         }
@@ -102,11 +102,11 @@ public class QualityNoticePage {
     }
 
     public String words() {
-        return StandardWords.translated(notice().finding().words(), shell.text());
+        return StandardHoldReasons.translated(notice().finding().words(), shell.text());
     }
 
     public String todo() {
-        return StandardWords.translated(notice().finding().remedy(), shell.text());
+        return StandardHoldReasons.translated(notice().finding().remedy(), shell.text());
     }
 
     public List<String> items() {

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.quality;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.supply.quality.FaultDescription;
 import com.jitrace.app.supply.quality.FaultSeverity;
 import com.jitrace.app.supply.quality.QualityClaimService;
@@ -41,7 +41,7 @@ public class QualityPage {
     }
 
     public boolean isGiver() {
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         return isSupplier() || who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER);
     }
 

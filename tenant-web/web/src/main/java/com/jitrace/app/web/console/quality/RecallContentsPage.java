@@ -17,7 +17,7 @@ public class RecallContentsPage {
     private final Shell shell;
 
     @Inject
-    private RecallWordsBean wordsForm;
+    private RecallTextsBean wordsForm;
 
     private String of = "";
     private String reason = "";

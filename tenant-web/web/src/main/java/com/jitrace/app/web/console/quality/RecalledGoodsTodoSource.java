@@ -4,7 +4,7 @@ import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.custody.RecalledGoodsService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
@@ -32,7 +32,7 @@ public class RecalledGoodsTodoSource implements TodoSource {
     }
 
     @Override
-    public List<Todo> forPerson(SignedIn who) {
+    public List<Todo> forPerson(SignedInUser who) {
         boolean partner = who.has(Role.DISTRIBUTOR) || who.has(Role.SUPPLIER);
         if (!partner && !who.has(Role.BRAND_ADMIN) && !who.has(Role.BRAND_USER)) {
             return List.of();

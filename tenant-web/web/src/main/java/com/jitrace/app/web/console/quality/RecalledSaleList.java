@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.quality;
 
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.recall.RecalledSale;
@@ -70,7 +70,7 @@ public class RecalledSaleList {
 
     public String items(RecalledSale sale) {
         return shell.items(
-                NamedGoods.items(sale.ref(), sale.first(), sale.last()).toString());
+                ItemRangeOrUnit.items(sale.ref(), sale.first(), sale.last()).toString());
     }
 
     public String place(RecalledSale sale) {

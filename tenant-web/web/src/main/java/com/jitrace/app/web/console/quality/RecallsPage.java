@@ -33,7 +33,7 @@ public class RecallsPage {
 
     private final RecallService recallService;
     private final DisplayTexts displayTexts;
-    private final RecallWordsBean words;
+    private final RecallTextsBean words;
     private final Shell shell;
 
     private String product = "";
@@ -47,7 +47,7 @@ public class RecallsPage {
     private @Nullable RecallImpact effect;
 
     @Inject
-    RecallsPage(RecallService recallService, DisplayTexts displayTexts, RecallWordsBean words, Shell shell) {
+    RecallsPage(RecallService recallService, DisplayTexts displayTexts, RecallTextsBean words, Shell shell) {
         this.recallService = recallService;
         this.displayTexts = displayTexts;
         this.words = words;

@@ -5,7 +5,7 @@ import com.jitrace.app.supply.receiving.GateOverrideService;
 import com.jitrace.app.supply.receiving.WaitingPartQueries;
 import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
-import com.jitrace.app.web.console.list.ListAddress;
+import com.jitrace.app.web.console.list.ListUrlState;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -47,7 +47,7 @@ public class AsidePage {
         String row = pageAddress.text("row");
         return row.isEmpty()
                 ? ""
-                : waitingPartQueries.page(ListAddress.mainQuery(pageAddress)).rows().stream()
+                : waitingPartQueries.page(ListUrlState.mainQuery(pageAddress)).rows().stream()
                         .filter(one -> one.goods().equals(row) || one.scan().equals(row))
                         .map(one -> one.origin().part() + " · " + one.label())
                         .findFirst()

@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.receiving;
 
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
+import com.jitrace.app.supply.decision.GatePartUnit;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.GateVerdictKind;
-import com.jitrace.app.supply.decision.PartUnit;
 import com.jitrace.app.supply.decision.ScanRequest;
 import com.jitrace.app.supply.receiving.DecidedScanQueries;
 import com.jitrace.app.supply.receiving.GateScan;
@@ -165,8 +165,9 @@ public class ReceivePage {
 
     /** The part number and the code; of a link, people know the code that is printed beside it. */
     private static String title(String product, String seen) {
-        String printed =
-                seen.contains("://") ? LabelText.code(seen).map(Code::value).orElse(seen) : seen;
+        String printed = seen.contains("://")
+                ? ScannedLabelText.code(seen).map(Code::value).orElse(seen)
+                : seen;
         return product.isEmpty() ? printed : product + " · " + printed;
     }
 
@@ -200,7 +201,7 @@ public class ReceivePage {
                 : scan.unit().map(unit -> sentences(scan, unit)).orElseGet(() -> reasons(scan.reasons()));
     }
 
-    private List<String> sentences(GateScan scan, PartUnit unit) {
+    private List<String> sentences(GateScan scan, GatePartUnit unit) {
         List<String> all = new ArrayList<>(List.of(shell.say("receiving.unit-parts", unit.parts())));
         unit.ownOf(scan.reasons())
                 .forEach(reason -> all.add(

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.route;
 
 import com.jitrace.app.exchange.epcis.capture.EpcisCapture;
 import com.jitrace.app.exchange.epcis.capture.OpenEventService;
-import com.jitrace.app.exchange.epcis.step.EventHold;
+import com.jitrace.app.exchange.epcis.step.EventHoldReason;
 import com.jitrace.app.goods.movement.MovementRoles;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.web.console.layout.PageAddress;
@@ -58,7 +58,7 @@ public class CapturesPage {
                 + (document.refused() == 0 ? "" : " " + shell.say("captures.refused", document.refused()));
     }
 
-    public String cause(EventHold hold) {
+    public String cause(EventHoldReason hold) {
         return shell.say("routes.in-event", String.valueOf(hold.place()), shell.say("captures.cause." + hold.cause()));
     }
 

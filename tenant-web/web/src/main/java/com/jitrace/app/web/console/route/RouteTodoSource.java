@@ -2,8 +2,8 @@ package com.jitrace.app.web.console.route;
 
 import com.jitrace.app.exchange.epcis.capture.OpenEventService;
 import com.jitrace.app.exchange.route.order.OrderPackingService;
-import com.jitrace.app.insight.stock.OwnTradeQueries;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.insight.stock.OrganisationWorkloadQueries;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
@@ -18,7 +18,7 @@ import java.util.List;
 class RouteTodoSource implements TodoSource {
     private final RoutesPage routes;
     private final OrderPackingService orderPackingService;
-    private final OwnTradeQueries ownTradeQueries;
+    private final OrganisationWorkloadQueries organisationWorkloadQueries;
     private final Shell shell;
     private final OpenEventService openEventService;
 
@@ -26,18 +26,18 @@ class RouteTodoSource implements TodoSource {
     RouteTodoSource(
             RoutesPage routes,
             OrderPackingService orderPackingService,
-            OwnTradeQueries ownTradeQueries,
+            OrganisationWorkloadQueries organisationWorkloadQueries,
             Shell shell,
             OpenEventService openEventService) {
         this.openEventService = openEventService;
         this.routes = routes;
         this.orderPackingService = orderPackingService;
-        this.ownTradeQueries = ownTradeQueries;
+        this.organisationWorkloadQueries = organisationWorkloadQueries;
         this.shell = shell;
     }
 
     @Override
-    public List<Todo> forPerson(SignedIn who) {
+    public List<Todo> forPerson(SignedInUser who) {
         List<Todo> all = new ArrayList<>();
         if (PageAccess.allows("/console/routes.xhtml", who)) {
             routes.routes().stream()
@@ -57,7 +57,7 @@ class RouteTodoSource implements TodoSource {
             all.add(new Todo(shell.say("captures.task", documents), "/console/captures.xhtml", true));
         }
         long open = PageAccess.allows("/console/orders.xhtml", who)
-                        && ownTradeQueries.profile().orders()
+                        && organisationWorkloadQueries.profile().orders()
                 ? orderPackingService.countOpen()
                 : 0;
         if (open > 0) {

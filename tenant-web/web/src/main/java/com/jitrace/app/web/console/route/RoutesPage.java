@@ -4,8 +4,8 @@ import com.jitrace.app.exchange.route.Route;
 import com.jitrace.app.exchange.route.RouteControlService;
 import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RouteKind;
-import com.jitrace.app.exchange.route.RoutePlace;
 import com.jitrace.app.exchange.route.RouteReceipt;
+import com.jitrace.app.exchange.route.RouteTransportKind;
 import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.RowSource;
@@ -77,7 +77,7 @@ public class RoutesPage {
     }
 
     public String addressOf(Route route) {
-        return (route.place() == RoutePlace.HOOK ? shell.site() : "") + routeControlService.address(route);
+        return (route.place() == RouteTransportKind.HOOK ? shell.site() : "") + routeControlService.address(route);
     }
 
     /** The end of a text's key. */

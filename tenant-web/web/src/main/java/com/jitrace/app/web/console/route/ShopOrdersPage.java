@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.route;
 import com.jitrace.app.exchange.route.order.OrderPackingService;
 import com.jitrace.app.exchange.route.order.ShopOrder;
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.PageWarnings;
@@ -65,7 +65,7 @@ public class ShopOrdersPage {
     }
 
     public @Nullable String pack() {
-        return switch (orderPackingService.pack(pageAddress.text("id"), Selection.Codes.of(codes), region)) {
+        return switch (orderPackingService.pack(pageAddress.text("id"), GoodsSelection.Codes.of(codes), region)) {
             case OrderPackingService.Packed packed -> {
                 warnings.keep(packed.sale().findings().stream()
                         .map(finding -> finding.text().in(shell.text().language()))

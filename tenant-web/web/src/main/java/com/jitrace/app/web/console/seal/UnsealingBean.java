@@ -5,7 +5,7 @@ import com.jitrace.app.consumer.hiddencode.SealService;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -60,7 +60,7 @@ public class UnsealingBean {
                 : shell.refuse(shell.say("seal.not-opened"));
     }
 
-    private Optional<ItemNumbers> item() {
+    private Optional<ItemNumberRange> item() {
         return isChangeable() || user.required().has(Role.BRAND_USER)
                 ? codeCheckViewService.find(pageAddress.text("code")).map(CodeCheckViewService.CodeChecks::item)
                 : Optional.empty();

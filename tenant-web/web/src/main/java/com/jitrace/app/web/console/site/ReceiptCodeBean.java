@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.site;
 
 import com.google.zxing.WriterException;
-import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.ownership.ReceiptCodeService;
 import com.jitrace.app.web.console.layout.QrPicture;
 import com.jitrace.app.web.console.layout.Shell;
@@ -33,9 +33,9 @@ public class ReceiptCodeBean {
         String scanned = code;
         code = "";
         switch (receiptCodeService.issue(scanned, hiddenCode)) {
-            case OwnerAnswer.Granted<ReceiptCodeService.ReceiptCode> issued ->
+            case OwnerRequestResult.Granted<ReceiptCodeService.ReceiptCode> issued ->
                 pictures = List.of(QrPicture.of(issued.value().url().reveal()));
-            case OwnerAnswer.Refused<ReceiptCodeService.ReceiptCode> refused -> {
+            case OwnerRequestResult.Refused<ReceiptCodeService.ReceiptCode> refused -> {
                 shell.refuse(shell.say("m.refused." + refused.reason()));
                 if (refused.reason() == OwnerRefusal.HIDDEN_CODE_NEEDED
                         || refused.reason() == OwnerRefusal.HIDDEN_CODE) {

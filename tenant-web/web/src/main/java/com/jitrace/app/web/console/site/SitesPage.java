@@ -4,7 +4,7 @@ import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.SiteForm;
 import com.jitrace.app.organisation.site.SiteService;
-import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public class SitesPage {
     private final SiteService siteService;
     private final SiteList list;
-    private final ListMessages messages;
+    private final SaveResultMessages saveResultMessages;
     private final PageAddress pageAddress;
     private final Shell shell;
     private String name = "";
@@ -31,10 +31,15 @@ public class SitesPage {
     private String kind = Site.Kind.SHOP.name();
 
     @Inject
-    SitesPage(SiteService siteService, SiteList list, ListMessages messages, PageAddress pageAddress, Shell shell) {
+    SitesPage(
+            SiteService siteService,
+            SiteList list,
+            SaveResultMessages saveResultMessages,
+            PageAddress pageAddress,
+            Shell shell) {
         this.siteService = siteService;
         this.list = list;
-        this.messages = messages;
+        this.saveResultMessages = saveResultMessages;
         this.pageAddress = pageAddress;
         this.shell = shell;
     }
@@ -53,7 +58,7 @@ public class SitesPage {
     }
 
     public @Nullable String save() {
-        return messages.tell(
+        return saveResultMessages.tell(
                 "sites",
                 "sites.saved",
                 siteService.save(pageAddress.text("id"), new SiteForm(name, kind, region, city, gln, link, partner)));

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.site;
 
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.movement.ShopSaleService;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -44,13 +44,14 @@ public class TillPage {
 
     /** The field is empty again also after a refusal, because a scanner would add the next code to it. */
     public @Nullable String sell() {
-        Selection.Codes scanned = Selection.Codes.of(code);
+        GoodsSelection.Codes scanned = GoodsSelection.Codes.of(code);
         code = "";
         return movementResultMessages.tell("sell", "sell", shopSaleService.sell(scanned, Optional.empty()));
     }
 
     public @Nullable String takeBack() {
-        return movementResultMessages.tell("sell", "return", shopSaleService.takeBack(Selection.Codes.of(returned)));
+        return movementResultMessages.tell(
+                "sell", "return", shopSaleService.takeBack(GoodsSelection.Codes.of(returned)));
     }
 
     public String getCode() {

@@ -3,10 +3,10 @@ package com.jitrace.app.web.console.supplier;
 import com.jitrace.app.goods.media.MediaUploadService;
 import com.jitrace.app.supply.part.PartFileService;
 import com.jitrace.app.supply.part.SupplierPartService;
+import com.jitrace.app.supply.registration.PartRecordProblem;
 import com.jitrace.app.supply.registration.PartRegistrationService;
-import com.jitrace.app.supply.registration.RecordProblem;
-import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.app.supply.specification.MeasuredValues;
+import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.PlaceField;
@@ -104,14 +104,16 @@ public class PartRecordsPage {
         return chosen().isPresent();
     }
 
-    public List<Characteristic> characteristics() {
+    public List<SpecificationCharacteristic> characteristics() {
         return chosen().map(one -> one.part().specification().characteristics()).orElse(List.of());
     }
 
     /** The target with its unit, shown beside a field. */
-    public String target(Characteristic one) {
+    public String target(SpecificationCharacteristic one) {
         return one.target().shown()
-                + (one.unit().isEmpty() || one.unit().equals("1") ? "" : " " + Characteristic.asDrawn(one.unit()));
+                + (one.unit().isEmpty() || one.unit().equals("1")
+                        ? ""
+                        : " " + SpecificationCharacteristic.asDrawn(one.unit()));
     }
 
     /** Drawings and documents of the chosen part number. */
@@ -167,7 +169,7 @@ public class PartRecordsPage {
             return shell.refuse(refusal.get());
         }
         Map<String, MeasuredValues.Value> measured = new HashMap<>();
-        for (Characteristic one : characteristics()) {
+        for (SpecificationCharacteristic one : characteristics()) {
             String typed = values.getOrDefault(one.name(), "");
             if (typed.length() > MeasuredValues.Value.CHARACTERS_MAX) {
                 return shell.refuse(one.name() + ": " + shell.say("part.fault.VALUE_FORM"));
@@ -193,10 +195,10 @@ public class PartRecordsPage {
         String where = shell.items(fault.field().isEmpty() ? fault.value() : fault.field());
         shell.refuse((where.isEmpty() ? "" : where + ": ")
                 + shell.say(
-                        RecordProblem.of(fault) == RecordProblem.CELLS
+                        PartRecordProblem.of(fault) == PartRecordProblem.CELLS
                                 ? "part.pieces-bad"
                                 : fault.why().key(),
-                        Characteristic.asDrawn(fault.suggestion())));
+                        SpecificationCharacteristic.asDrawn(fault.suggestion())));
     }
 
     public PlaceForm getPlace() {

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.supplier;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.organisation.partner.PartnerLookup;
-import com.jitrace.app.web.console.goods.AdviceForm;
+import com.jitrace.app.web.console.goods.DespatchAdviceForm;
 import com.jitrace.app.web.console.goods.GoodsChoices;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
 import com.jitrace.app.web.console.layout.Shell;
@@ -23,7 +23,7 @@ public class ShipPartsBean {
     private final MovementService movementService;
     private final MovementResultMessages movementResultMessages;
     private final Shell shell;
-    private final AdviceForm numbers = new AdviceForm();
+    private final DespatchAdviceForm numbers = new DespatchAdviceForm();
     private String to = "";
 
     @Inject
@@ -70,7 +70,7 @@ public class ShipPartsBean {
         this.to = to == null ? "" : to;
     }
 
-    public AdviceForm getNumbers() {
+    public DespatchAdviceForm getNumbers() {
         return numbers;
     }
 }

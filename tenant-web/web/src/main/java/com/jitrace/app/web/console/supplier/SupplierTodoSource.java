@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.supplier;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.supply.purchasing.PartOrder;
 import com.jitrace.app.supply.purchasing.PartOrderService;
 import com.jitrace.app.supply.purchasing.PartReturnService;
@@ -23,7 +23,7 @@ class SupplierTodoSource implements TodoSource {
 
     private final PartOrderService partOrderService;
     private final ClaimAnswerService claimAnswerService;
-    private final ReturnsBean returns;
+    private final ReturnedPartsBean returns;
     private final SupplierRatingQueries supplierRatingQueries;
     private final Shell shell;
 
@@ -31,7 +31,7 @@ class SupplierTodoSource implements TodoSource {
     SupplierTodoSource(
             PartOrderService partOrderService,
             ClaimAnswerService claimAnswerService,
-            ReturnsBean returns,
+            ReturnedPartsBean returns,
             SupplierRatingQueries supplierRatingQueries,
             Shell shell) {
         this.partOrderService = partOrderService;
@@ -42,7 +42,7 @@ class SupplierTodoSource implements TodoSource {
     }
 
     @Override
-    public List<Todo> forPerson(SignedIn who) {
+    public List<Todo> forPerson(SignedInUser who) {
         List<Todo> all = new ArrayList<>();
         if (who.has(Role.SUPPLIER) || who.has(Role.BRAND_ADMIN) || who.has(Role.DISTRIBUTOR)) {
             claimAnswerService.all().stream()

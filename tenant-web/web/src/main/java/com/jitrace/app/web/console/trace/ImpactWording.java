@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.trace;
 
 import com.jitrace.app.goods.lot.MaterialUnit;
-import com.jitrace.app.supply.trace.ImpactSummary;
+import com.jitrace.app.supply.trace.FaultImpactSummary;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.web.console.insight.TraceNames;
 import com.jitrace.app.web.console.layout.Shell;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Words the numbers of an {@link ImpactSummary}. */
+/** Words the numbers of an {@link FaultImpactSummary}. */
 @RequestScoped
 public class ImpactWording {
     private final TraceNames names;
@@ -27,7 +27,7 @@ public class ImpactWording {
     /** One number with its label. */
     public record Line(String what, long items) {}
 
-    public List<Line> of(ImpactSummary known) {
+    public List<Line> of(FaultImpactSummary known) {
         List<Line> lines = new ArrayList<>();
         lines.add(new Line(shell.say("trace.reach.items"), known.items()));
         Map<String, Long> byProduct = new TreeMap<>();

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.trace;
 
 import com.jitrace.app.insight.stock.LotLabelLookup;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -25,7 +25,7 @@ public class ItemLot {
     public String label() {
         if (label == null) {
             label = page.isItem()
-                    ? ItemNumbers.read(page.number())
+                    ? ItemNumberRange.read(page.number())
                             .flatMap(item -> lotLabelLookup.of(item.ref(), item.first()))
                             .orElse("")
                     : "";

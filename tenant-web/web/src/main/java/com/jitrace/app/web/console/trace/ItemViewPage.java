@@ -1,18 +1,18 @@
 package com.jitrace.app.web.console.trace;
 
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.custody.HeldGoodsService;
 import com.jitrace.app.goods.custody.VisibleItem;
 import com.jitrace.app.goods.custody.VisibleItemService;
-import com.jitrace.app.insight.numbers.OverviewQueries;
+import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
 import com.jitrace.app.supply.trace.ItemStateCounts;
 import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.supply.trace.TraceService;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReportedSteps;
+import com.jitrace.app.sync.readmodel.PartnerReportedSteps;
 import com.jitrace.app.web.console.form.ItemNumberConversion;
 import com.jitrace.app.web.console.insight.DisplayTexts;
 import com.jitrace.app.web.console.insight.TraceNames;
@@ -43,7 +43,7 @@ public class ItemViewPage {
     private final Shell shell;
 
     @Inject
-    private WayView ways;
+    private ItemJourneyView itemJourneyView;
 
     @Inject
     private TraceNames names;
@@ -55,7 +55,7 @@ public class ItemViewPage {
     private TraceService traceService;
 
     @Inject
-    private OverviewQueries overviewQueries;
+    private GoodsOverviewQueries goodsOverviewQueries;
 
     private String code = "";
     private @Nullable List<ItemNotices.Said> said;
@@ -205,13 +205,13 @@ public class ItemViewPage {
 
     /** The code in groups of five or the adopted serial, if the address has it. */
     public String shownCode() {
-        return isItem() && isCoded() ? LabelText.shown(code, Code::inFives) : "";
+        return isItem() && isCoded() ? ScannedLabelText.shown(code, Code::inFives) : "";
     }
 
     /** How often buyers checked it, as a sentence; "" when this organisation knows of no check. */
     public String checks() {
         return located()
-                .map(one -> overviewQueries.checksOf(one.ref(), one.span().first()))
+                .map(one -> goodsOverviewQueries.checksOf(one.ref(), one.span().first()))
                 .filter(history -> history.checks() > 0)
                 .map(history -> shell.say(
                         "why.history.repeated",
@@ -232,7 +232,7 @@ public class ItemViewPage {
         return item().map(known -> steps(known.journey()))
                 .or(() -> unit().map(view -> view.journey().stream()
                         .map(event -> new Step(
-                                ways.what(event),
+                                itemJourneyView.what(event),
                                 who(event.author()),
                                 who(event.toParty()),
                                 displayTexts.region(view.region(event)),
@@ -243,13 +243,13 @@ public class ItemViewPage {
     }
 
     private List<Step> steps(List<ItemEvent> journey) {
-        Map<Integer, String> jumps = ways.jumps(journey);
+        Map<Integer, String> jumps = itemJourneyView.jumps(journey);
         return IntStream.range(0, journey.size())
-                .filter(i -> !new ReportedSteps(journey).isMeans(i))
+                .filter(i -> !new PartnerReportedSteps(journey).isMeans(i))
                 .mapToObj(i -> {
                     ItemEvent event = journey.get(i);
                     return new Step(
-                            ways.what(journey, i),
+                            itemJourneyView.what(journey, i),
                             who(event.author()),
                             event.isToItself() ? "" : who(event.toParty()),
                             event.region().isEmpty() ? "" : displayTexts.region(event.region()),

@@ -2,8 +2,8 @@ package com.jitrace.app.web.console.trace;
 
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.source.PartSourceReader;
-import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -34,13 +34,14 @@ public class PartSourceView {
     public Optional<PartSource> find(String ref, int index) {
         return byItem.computeIfAbsent(
                 ref + "/" + index,
-                first -> reader.read(ref, new Run.Span(index, index)).stream().findFirst());
+                first -> reader.read(ref, new ItemStateRun.Span(index, index)).stream()
+                        .findFirst());
     }
 
     /** The label of one supplied part; else the numbers of the items. They are named like 7F3KQ/12 or 7F3KQ/12-19. */
     public String name(String items) {
-        return ItemNumbers.read(items)
-                .filter(ItemNumbers::isOne)
+        return ItemNumberRange.read(items)
+                .filter(ItemNumberRange::isOne)
                 .flatMap(one -> find(one.ref(), one.first()))
                 .map(PartSource::label)
                 .orElseGet(() -> shell.items(items));
@@ -54,11 +55,11 @@ public class PartSourceView {
     private List<PartSource> read(List<String> items) {
         List<PartSource> parts = new ArrayList<>();
         items.stream()
-                .flatMap(name -> ItemNumbers.read(name).stream())
+                .flatMap(name -> ItemNumberRange.read(name).stream())
                 .takeWhile(any -> parts.size() < PARTS_SHOWN_MAX)
                 .forEach(some -> parts.addAll(reader.read(
                         some.ref(),
-                        new Run.Span(
+                        new ItemStateRun.Span(
                                 some.first(),
                                 Math.min(some.last(), some.first() + PARTS_SHOWN_MAX - parts.size() - 1)))));
         return parts;

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.trace;
 
 import com.jitrace.app.extension.LabelledValue;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.supply.source.PartSource;
-import com.jitrace.app.supply.trace.ImpactSummary;
+import com.jitrace.app.supply.trace.FaultImpactSummary;
 import com.jitrace.app.supply.trace.ItemStateCounts;
 import com.jitrace.app.supply.trace.Trace;
 import com.jitrace.app.supply.trace.TraceNode;
@@ -40,7 +40,7 @@ public class TracePage {
     private final Shell shell;
 
     @Inject
-    private RecordsView records;
+    private PartRecordsView partRecordsView;
 
     @Inject
     private ImpactWording impactWording;
@@ -49,10 +49,10 @@ public class TracePage {
     private ItemStateWording itemStateWording;
 
     @Inject
-    private WayView ways;
+    private ItemJourneyView itemJourneyView;
 
     @Inject
-    private DecisionsView decided;
+    private GateDecisionsView gateDecisionsView;
 
     @Inject
     private PartSourceView sources;
@@ -61,10 +61,10 @@ public class TracePage {
     private final Map<Integer, Row> rowsByNode = new HashMap<>();
     private @Nullable List<Step> way;
     private @Nullable TreeNode<Row> tree;
-    private @Nullable List<DecisionsView.Line> decisions;
-    private @Nullable List<RecordsView.Row> recorded;
+    private @Nullable List<GateDecisionsView.Line> decisions;
+    private @Nullable List<PartRecordsView.Row> recorded;
     private @Nullable Optional<Trace> trace;
-    private @Nullable Optional<ImpactSummary> reach;
+    private @Nullable Optional<FaultImpactSummary> reach;
 
     @Inject
     @SuppressWarnings("NullAway.Init")
@@ -117,7 +117,7 @@ public class TracePage {
     }
 
     public boolean isOfOtherKeyboard() {
-        return LabelText.suggestsOtherKeyboard(of());
+        return ScannedLabelText.suggestsOtherKeyboard(of());
     }
 
     public boolean isFound() {
@@ -133,7 +133,7 @@ public class TracePage {
         return trace;
     }
 
-    private Optional<ImpactSummary> reach() {
+    private Optional<FaultImpactSummary> reach() {
         if (reach == null) {
             reach = isAsked() && isForward() ? traceService.readReach(of()) : Optional.empty();
         }
@@ -141,9 +141,9 @@ public class TracePage {
     }
 
     /** The records of the item at which the trace starts. */
-    public List<RecordsView.Row> records() {
+    public List<PartRecordsView.Row> records() {
         if (recorded == null) {
-            recorded = start().map(item -> records.of(
+            recorded = start().map(item -> partRecordsView.of(
                             item.items().ref(),
                             item.items().span().first(),
                             sources.find(item.items().ref(), item.items().span().first())))
@@ -152,9 +152,9 @@ public class TracePage {
         return recorded;
     }
 
-    public List<DecisionsView.Line> decisions() {
+    public List<GateDecisionsView.Line> decisions() {
         if (decisions == null) {
-            decisions = start().map(decided::of).orElse(List.of());
+            decisions = start().map(gateDecisionsView::of).orElse(List.of());
         }
         return decisions;
     }
@@ -184,15 +184,15 @@ public class TracePage {
     public List<Step> way() {
         if (way == null) {
             List<ItemEvent> told = start().isPresent() ? traceService.readWay(of()) : List.of();
-            Map<Integer, String> jumps = ways.jumps(told);
+            Map<Integer, String> jumps = itemJourneyView.jumps(told);
             way = IntStream.range(0, told.size())
                     .mapToObj(i -> new Step(
-                            ways.what(told, i),
+                            itemJourneyView.what(told, i),
                             names.party(told.get(i).author()),
                             names.place(told.get(i).region()),
                             shell.minute(told.get(i).happenedAt()),
                             jumps.getOrDefault(i, ""),
-                            ways.files(told.get(i))))
+                            itemJourneyView.files(told.get(i))))
                     .toList();
         }
         return way;
@@ -362,6 +362,6 @@ public class TracePage {
     }
 
     public boolean isCut() {
-        return reach().map(ImpactSummary::cut).orElse(false);
+        return reach().map(FaultImpactSummary::cut).orElse(false);
     }
 }

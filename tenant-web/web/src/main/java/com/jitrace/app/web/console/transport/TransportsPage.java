@@ -3,16 +3,16 @@ package com.jitrace.app.web.console.transport;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.ImplausibleTravel;
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.transport.Transport;
 import com.jitrace.app.goods.transport.TransportQueries;
 import com.jitrace.app.goods.transport.VisibleTransport;
 import com.jitrace.app.goods.transport.Waypoint;
 import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.console.flow.WayMap;
+import com.jitrace.app.web.console.flow.TransportRouteMap;
 import com.jitrace.app.web.console.insight.TraceNames;
 import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
@@ -34,7 +34,7 @@ public class TransportsPage {
     private static final int RANGES_SHOWN_MAX = 10;
 
     private @Nullable List<TransportQueries.TransportWay> chosen;
-    private @Nullable List<WayMap> maps;
+    private @Nullable List<TransportRouteMap> maps;
 
     private final TransportQueries transportQueries;
     private final TraceNames names;
@@ -53,9 +53,9 @@ public class TransportsPage {
     }
 
     public RowSource<Transport> rows() {
-        return query -> ItemNumbers.read(query.text())
-                .filter(ItemNumbers::isOne)
-                .map(item -> transportQueries.of(Pieces.of(item.ref(), item.first(), item.last())))
+        return query -> ItemNumberRange.read(query.text())
+                .filter(ItemNumberRange::isOne)
+                .map(item -> transportQueries.of(ItemSet.of(item.ref(), item.first(), item.last())))
                 .filter(found -> !found.isEmpty())
                 .map(found -> ListRows.of(found, query))
                 .orElseGet(() -> transportQueries.page(query).map(VisibleTransport::transport));
@@ -71,11 +71,11 @@ public class TransportsPage {
     }
 
     /** None before the first position. */
-    public List<WayMap> maps() {
+    public List<TransportRouteMap> maps() {
         if (maps == null) {
             maps = chosen().stream()
                     .filter(way -> !way.points().isEmpty())
-                    .map(way -> WayMap.of(way.points(), shell.text().language()))
+                    .map(way -> TransportRouteMap.of(way.points(), shell.text().language()))
                     .toList();
         }
         return maps;
@@ -129,11 +129,11 @@ public class TransportsPage {
                 + (fix.accuracy() == 0 ? "" : " ± " + fix.accuracy() + " m");
     }
 
-    public String goods(Pieces goods) {
+    public String goods(ItemSet goods) {
         return goods.stretches().stream()
                 .limit(RANGES_SHOWN_MAX)
                 .map(some -> names.productOf(some.ref()) + " "
-                        + shell.items(NamedGoods.items(
+                        + shell.items(ItemRangeOrUnit.items(
                                         some.ref(),
                                         some.span().first(),
                                         some.span().last())

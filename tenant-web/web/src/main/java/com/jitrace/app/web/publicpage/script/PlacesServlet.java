@@ -7,8 +7,8 @@ import com.jitrace.app.geo.Countries;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.web.publicpage.ConsumerPlaceChoices;
 import com.jitrace.app.web.publicpage.ItemServlet;
-import com.jitrace.app.web.publicpage.PlaceLists;
 import jakarta.json.JsonObject;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
@@ -33,8 +33,8 @@ public class PlacesServlet extends HttpServlet {
         }
         Language language = ItemServlet.chosen(request);
         List<Regions.Choice> parts = Countries.known(area)
-                ? PlaceLists.provinces(area, language)
-                : Regions.known(area) ? PlaceLists.cities(area, language) : List.of();
+                ? ConsumerPlaceChoices.provinces(area, language)
+                : Regions.known(area) ? ConsumerPlaceChoices.cities(area, language) : List.of();
         byte[] body = JsonFactory.object()
                 .add("place", place(area, Regions.name(area, language)))
                 .add(

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.publicpage.trust;
 
-import com.jitrace.app.governance.legal.LegalKind;
+import com.jitrace.app.governance.legal.LegalPageKind;
 import com.jitrace.app.governance.legal.LegalPageService;
 import com.jitrace.app.governance.legal.LegalText;
 import com.jitrace.app.text.Texts;
@@ -34,7 +34,8 @@ public class LegalServlet extends HttpServlet {
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         Texts text = ItemServlet.consoleTexts(request);
         String id = Objects.requireNonNullElse(request.getPathInfo(), "/").substring(1);
-        Optional<LegalText> page = LegalKind.withId(id).flatMap(kind -> legalPageService.find(kind, text.language()));
+        Optional<LegalText> page =
+                LegalPageKind.withId(id).flatMap(kind -> legalPageService.find(kind, text.language()));
         response.setHeader("Vary", "Accept-Language");
         if (page.isEmpty() && !id.isEmpty()) {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);

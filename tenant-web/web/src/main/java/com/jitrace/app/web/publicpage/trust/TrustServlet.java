@@ -2,7 +2,7 @@ package com.jitrace.app.web.publicpage.trust;
 
 import com.jitrace.app.consumer.checker.CheckerFiles;
 import com.jitrace.app.governance.customer.PublicLicenceService;
-import com.jitrace.app.governance.legal.LegalKind;
+import com.jitrace.app.governance.legal.LegalPageKind;
 import com.jitrace.app.governance.legal.LegalPageService;
 import com.jitrace.app.sync.chainstatus.PublicChainFacts;
 import com.jitrace.app.text.Texts;
@@ -73,7 +73,7 @@ public class TrustServlet extends HttpServlet {
         TrustPage page = new TrustPage(
                 facts.network(),
                 facts.newestBlocks(),
-                legalPageService.find(LegalKind.VALIDATORS, text.language()),
+                legalPageService.find(LegalPageKind.VALIDATORS, text.language()),
                 chain.isClosed() ? Optional.empty() : Optional.of(publicLicenceService.page(number)),
                 number,
                 Hash.over(checker).hex(),

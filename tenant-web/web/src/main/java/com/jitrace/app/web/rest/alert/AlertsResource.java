@@ -6,9 +6,9 @@ import com.jitrace.app.channel.alert.AlertQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -47,7 +47,7 @@ public class AlertsResource {
             @Parameter(description = "Only those that name this party") @QueryParam("partner") @DefaultValue("")
                     String partner,
             @BeanParam PageParameters slice,
-            @BeanParam AnswerLanguage language) {
+            @BeanParam ResponseLanguage language) {
         boolean open = state.equals("open");
         if (!open && !state.equals("decided")) {
             throw RequestValidation.refuse("FIELD_FORM", "The parameter \"state\" must be open or decided.");
@@ -79,7 +79,7 @@ public class AlertsResource {
     @GET
     @Path("{id}")
     @Operation(operationId = "getAlert", summary = "Read an alert")
-    public AlertResponse one(@PathParam("id") String id, @BeanParam AnswerLanguage language) {
+    public AlertResponse one(@PathParam("id") String id, @BeanParam ResponseLanguage language) {
         return Optional.of(id)
                 .filter(digits -> digits.matches("[0-9]{1,18}"))
                 .flatMap(digits -> alertQueries.find(Long.parseLong(digits)))

@@ -5,10 +5,10 @@ import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.supply.assembly.AsBuilt;
+import com.jitrace.app.supply.assembly.AsBuiltComparison;
 import com.jitrace.app.supply.assembly.AssemblyService;
-import com.jitrace.app.supply.assembly.Bill;
 import com.jitrace.app.supply.assembly.BillOfMaterialService;
+import com.jitrace.app.supply.assembly.BillOfMaterialView;
 import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
@@ -74,8 +74,8 @@ public class AssembliesResource {
 
             @Schema(description = "Of a material, like 2.5 g; the whole numbers are then rounded up")
             Optional<String> missingAmount) {
-        static ComparedBillLine of(AsBuilt.Line line) {
-            Bill.Line designed = line.designed();
+        static ComparedBillLine of(AsBuiltComparison.Line line) {
+            BillOfMaterialView.Line designed = line.designed();
             return new ComparedBillLine(
                     designed.part(),
                     designed.unit().whole(designed.quantity()),
@@ -109,7 +109,7 @@ public class AssembliesResource {
             int version,
 
             List<BillLine> lines) {
-        static BillAnswer of(Bill bill) {
+        static BillAnswer of(BillOfMaterialView bill) {
             return new BillAnswer(
                     bill.product(),
                     bill.version(),
@@ -129,7 +129,7 @@ public class AssembliesResource {
             Optional<String> amount,
 
             Optional<String> tolerance) {
-        static BillLine of(Bill.Line line) {
+        static BillLine of(BillOfMaterialView.Line line) {
             MaterialUnit unit = line.unit();
             return new BillLine(
                     line.part(),
@@ -164,7 +164,7 @@ public class AssembliesResource {
             summary = "Compare parts with the bill of material",
             description = "Records nothing.")
     public AssemblyComparison compare(AssemblyComparisonRequest request) {
-        AsBuilt built =
+        AsBuiltComparison built =
                 assemblyService.compare(request.scanned(), request.whole().orElse(true));
         return new AssemblyComparison(
                 built.complete(),

@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.assembly;
 
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.supply.assembly.AssemblyService;
-import com.jitrace.app.supply.assembly.Bill;
+import com.jitrace.app.supply.assembly.BillOfMaterialView;
 import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.validation.constraints.Max;
 import java.util.List;
@@ -24,7 +24,7 @@ public interface AssemblyFields {
             @Schema(description = "Its id or, for an own lot, its label")
             String lot,
 
-            Optional<@Max(value = Bill.QUANTITY_MAX, message = "at most {value}") Long> quantity,
+            Optional<@Max(value = BillOfMaterialView.QUANTITY_MAX, message = "at most {value}") Long> quantity,
 
             @Schema(description = "In place of quantity, like 35.5 or 0.25 kg")
             Optional<String> amount) {

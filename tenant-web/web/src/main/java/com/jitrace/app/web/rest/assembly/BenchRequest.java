@@ -1,9 +1,9 @@
 package com.jitrace.app.web.rest.assembly;
 
 import com.jitrace.app.goods.recording.AssemblyRecorder;
-import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.PlaceFields;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RequestWithAlternatives;
 import com.jitrace.app.web.rest.assembly.AssemblyFields.CountedPieces;
 import com.jitrace.chain.entry.Stock;
 import jakarta.validation.Valid;
@@ -15,7 +15,7 @@ import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** The bodies of what is recorded at an assembly bench. Each can name its place. */
-public sealed interface BenchRequest extends PlaceFields, HasAlternatives {
+public sealed interface BenchRequest extends PlaceFields, RequestWithAlternatives {
     record AssemblyRequest(
             String item,
             Optional<List<String>> parts,

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.assembly;
 
 import com.jitrace.app.goods.lot.MaterialUnit;
-import com.jitrace.app.supply.assembly.Bill;
+import com.jitrace.app.supply.assembly.BillOfMaterialView;
 import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -17,7 +17,7 @@ public record BillRequest(@Schema(description = "Up to 500") Optional<List<@Vali
     public record BillLineRequest(
             @Schema(description = "The part number's id") String part,
 
-            Optional<@Max(value = Bill.QUANTITY_MAX, message = "at most {value}") Long> quantity,
+            Optional<@Max(value = BillOfMaterialView.QUANTITY_MAX, message = "at most {value}") Long> quantity,
 
             @Schema(description = "In place of quantity, like 35.5 or 0.25 kg")
             Optional<String> amount,
@@ -32,7 +32,7 @@ public record BillRequest(@Schema(description = "Up to 500") Optional<List<@Vali
 
             @Schema(description = "Whether the product's page shows these parts; false if left out")
             Optional<Boolean> shown) {
-        private Bill.Line line(MaterialUnit unit) {
+        private BillOfMaterialView.Line line(MaterialUnit unit) {
             String typed = amount.orElseGet(
                     () -> RequestValidation.whole(quantity, "quantity").toString());
             Optional<TracingMode> named = TracingMode.named(tracing);
@@ -40,16 +40,16 @@ public record BillRequest(@Schema(description = "Up to 500") Optional<List<@Vali
                 throw RequestValidation.refuse(
                         "LINE", "A line has a quantity from 1 and the tracing PIECE, LOT or NONE.");
             }
-            return Bill.Line.read(part, unit, typed, tolerance.orElse(""), named.get())
+            return BillOfMaterialView.Line.read(part, unit, typed, tolerance.orElse(""), named.get())
                     .orElseThrow(() -> RequestValidation.refuse(
                             "LINE", Texts.in(Language.ENGLISH).say("material.amount-form")))
                     .shown(shown.orElse(false));
         }
     }
 
-    List<Bill.Line> billLines(Function<String, MaterialUnit> units) {
+    List<BillOfMaterialView.Line> billLines(Function<String, MaterialUnit> units) {
         return lines.orElse(List.of()).stream()
-                .limit(Bill.LINES_MAX + 1L)
+                .limit(BillOfMaterialView.LINES_MAX + 1L)
                 .map(one -> one.line(units.apply(one.part())))
                 .toList();
     }

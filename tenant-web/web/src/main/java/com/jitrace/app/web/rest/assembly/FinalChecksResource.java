@@ -8,8 +8,8 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.assembly.FinalCheckService;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.FindingResponse;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -57,7 +57,7 @@ public class FinalChecksResource {
             responseCode = "200",
             description = "The items may leave, but one of the brand's own rules warns",
             content = @Content(schema = @Schema(implementation = FinalCheckFindings.class)))
-    public Response check(FinalCheckRequest request, @BeanParam AnswerLanguage language) {
+    public Response check(FinalCheckRequest request, @BeanParam ResponseLanguage language) {
         MovementRuling ruling =
                 finalCheckService.release(request.codes(), request.words().orElse(""));
         // a program that was written before own rules expects 204 whatever a pack finds

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.assembly;
 
-import com.jitrace.app.supply.trace.ImpactSummary;
+import com.jitrace.app.supply.trace.FaultImpactSummary;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -34,7 +34,7 @@ public record TraceReach(
         @Schema(description = "Whether the count stopped at 5,000,000 items")
         boolean cut) {
 
-    public static TraceReach of(ImpactSummary reach) {
+    public static TraceReach of(FaultImpactSummary reach) {
         return new TraceReach(
                 reach.parts(),
                 reach.items(),

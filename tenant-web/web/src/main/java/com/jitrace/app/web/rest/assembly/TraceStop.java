@@ -5,8 +5,8 @@ import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.source.PartSourceReader;
 import com.jitrace.app.supply.trace.ItemStateCounts;
 import com.jitrace.app.supply.trace.TraceNode;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartUse;
-import com.jitrace.app.sync.readmodel.Run;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -136,7 +136,7 @@ public record TraceStop(
                                 sources
                                         .read(
                                                 some.ref(),
-                                                new Run.Span(
+                                                new ItemStateRun.Span(
                                                         some.span().first(),
                                                         some.span().first()))
                                         .stream()

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.attachment;
 
-import com.jitrace.app.goods.media.ArchiveEntry;
-import com.jitrace.app.goods.media.ArchiveService;
+import com.jitrace.app.goods.media.UploadedZipEntry;
+import com.jitrace.app.goods.media.UploadedZipService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -40,7 +40,7 @@ public class ArchivesResource {
             String name,
             @Schema(description = "Of the stored file") Optional<String> sha256,
             @Schema(description = "Why it was not stored") Optional<String> refusal) {
-        static ArchivedFile of(ArchiveEntry entry) {
+        static ArchivedFile of(UploadedZipEntry entry) {
             return new ArchivedFile(
                     entry.name(),
                     Optional.of(entry.hash()).filter(hash -> !hash.isEmpty()),
@@ -49,7 +49,7 @@ public class ArchivesResource {
     }
 
     @Inject
-    private ArchiveService archiveService;
+    private UploadedZipService uploadedZipService;
 
     @POST
     @Consumes(MediaType.WILDCARD)
@@ -69,14 +69,14 @@ public class ArchivesResource {
             """)
     @APIResponseSchema(value = ArchiveAnswer.class, responseCode = "201")
     public Response upload(InputStream upload) {
-        return switch (archiveService.upload(upload)) {
-            case ArchiveService.Stored stored ->
+        return switch (uploadedZipService.upload(upload)) {
+            case UploadedZipService.Stored stored ->
                 Response.status(Response.Status.CREATED)
                         .entity(new ArchiveAnswer(
                                 stored.id(),
                                 stored.entries().stream().map(ArchivedFile::of).toList()))
                         .build();
-            case ArchiveService.Refused refused ->
+            case UploadedZipService.Refused refused ->
                 RestResponses.notImported(refused.why().key(), refused.why());
         };
     }

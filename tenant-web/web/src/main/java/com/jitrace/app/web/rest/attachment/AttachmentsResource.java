@@ -103,7 +103,7 @@ public class AttachmentsResource {
         return slice.list(
                 ROWS_MAX,
                 offset -> attachmentReader
-                        .page(party, ListQuery.skipping(offset).upTo(ROWS_MAX))
+                        .page(party, new ListQuery("", "", false, 1, ROWS_MAX, offset))
                         .rows(),
                 AttachmentResponse::of);
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.care;
 
-import com.jitrace.app.consumer.service.CareRefusal;
+import com.jitrace.app.consumer.service.AfterSalesRefusal;
 import com.jitrace.app.web.rest.RestResponses;
 import jakarta.ws.rs.WebApplicationException;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.Optional;
 final class CareResponses {
     private CareResponses() {}
 
-    static void requireDone(Optional<CareRefusal> refusal) {
+    static void requireDone(Optional<AfterSalesRefusal> refusal) {
         refusal.ifPresent(reason -> {
             throw new WebApplicationException(RestResponses.refused(
                     reason.name(), "Nothing was changed", List.of(RestResponses.Fault.of("", reason.textKey()))));

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.cases;
 
-import com.jitrace.app.channel.casework.CaseEntry;
+import com.jitrace.app.channel.casework.CaseTimelineEntry;
 import com.jitrace.app.channel.question.BrandQuestion;
 import com.jitrace.app.channel.question.QuestionAnswerService;
 import com.jitrace.app.organisation.account.Allowed;
@@ -65,7 +65,7 @@ public class BrandQuestionsResource {
     }
 
     public record QuestionReplyRequest(
-            @Schema(description = "1 to " + CaseEntry.WORDS_CHARACTERS_MAX + " characters")
+            @Schema(description = "1 to " + CaseTimelineEntry.WORDS_CHARACTERS_MAX + " characters")
             String words) {}
 
     @Inject
@@ -87,6 +87,6 @@ public class BrandQuestionsResource {
     @Operation(operationId = "answerBrandQuestion", summary = "Answer a brand's question", description = "Once.")
     @APIResponse(responseCode = "204", description = "Stored")
     public Response answer(@PathParam("id") String id, QuestionReplyRequest request) {
-        return CaseCalls.answer(questionAnswerService.answer(id, request.words()));
+        return CaseRequestParsing.answer(questionAnswerService.answer(id, request.words()));
     }
 }

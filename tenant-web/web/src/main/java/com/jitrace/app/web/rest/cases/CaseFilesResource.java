@@ -2,19 +2,19 @@ package com.jitrace.app.web.rest.cases;
 
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.casefacts.CaseFactQueries;
-import com.jitrace.app.channel.casefacts.DayChecks;
-import com.jitrace.app.channel.casefacts.ItemLine;
+import com.jitrace.app.channel.casefacts.CaseItemLine;
+import com.jitrace.app.channel.casefacts.DailyCheckCount;
 import com.jitrace.app.channel.casework.CaseDecision;
 import com.jitrace.app.channel.casework.CaseFile;
-import com.jitrace.app.channel.casework.CaseStep;
+import com.jitrace.app.channel.casework.CaseStepKind;
 import com.jitrace.app.channel.casework.CaseViewService;
-import com.jitrace.app.channel.evidence.EvidenceChoice;
+import com.jitrace.app.channel.evidence.EvidencePdfOptions;
 import com.jitrace.app.channel.evidence.EvidenceService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.consumer.ReportsResource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -59,7 +59,7 @@ public class CaseFilesResource {
             @Schema(description = "Oldest first") List<CaseStepAnswer> steps) {}
 
     public record CaseStepAnswer(
-            CaseStep step,
+            CaseStepKind step,
 
             @Schema(description = "A colleague's name, or the partner's")
             String who,
@@ -82,7 +82,7 @@ public class CaseFilesResource {
     @Path("{id}/case")
     @Operation(operationId = "getCase", summary = "Get what people did about an alert")
     public CaseAnswer one(@PathParam("id") String id) {
-        CaseFile file = caseViewService.find(CaseCalls.id(id)).orElseThrow(RequestValidation::notFound);
+        CaseFile file = caseViewService.find(CaseRequestParsing.id(id)).orElseThrow(RequestValidation::notFound);
         Alert alert = file.alert();
         return new CaseAnswer(
                 alert.id(),
@@ -103,8 +103,8 @@ public class CaseFilesResource {
             description = "200 in an answer, 10,000 in all.")
     @APIResponseSchema(value = CaseItemRange[].class, responseCode = "200")
     public Response items(@PathParam("id") String id, @BeanParam PageParameters slice) {
-        List<ItemLine> lines = caseViewService
-                .of(CaseCalls.id(id), CaseFactQueries::items)
+        List<CaseItemLine> lines = caseViewService
+                .of(CaseRequestParsing.id(id), CaseFactQueries::items)
                 .orElseThrow(RequestValidation::notFound)
                 .lines();
         return slice.list(ROWS_MAX, offset -> lines.stream().skip(offset).toList(), CaseItemRange::of);
@@ -118,8 +118,10 @@ public class CaseFilesResource {
             description = "For people: items are counted from 1.")
     @Produces({"text/csv", "application/json"})
     @APIResponse(responseCode = "200", description = "The items", content = @Content(mediaType = "text/csv"))
-    public Response csv(@PathParam("id") String id, @BeanParam AnswerLanguage language) {
-        String csv = evidenceService.list(CaseCalls.id(id), language.chosen()).orElseThrow(RequestValidation::notFound);
+    public Response csv(@PathParam("id") String id, @BeanParam ResponseLanguage language) {
+        String csv = evidenceService
+                .list(CaseRequestParsing.id(id), language.chosen())
+                .orElseThrow(RequestValidation::notFound);
         return download(csv.getBytes(StandardCharsets.UTF_8), "text/csv; charset=UTF-8", "case-" + id + ".csv");
     }
 
@@ -131,8 +133,9 @@ public class CaseFilesResource {
             description = "Newest first; 200 in an answer, 2,000 in all.")
     @APIResponseSchema(value = ChecksOfDay[].class, responseCode = "200")
     public Response checks(@PathParam("id") String id, @BeanParam PageParameters slice) {
-        List<DayChecks> days =
-                caseViewService.of(CaseCalls.id(id), CaseFactQueries::checks).orElseThrow(RequestValidation::notFound);
+        List<DailyCheckCount> days = caseViewService
+                .of(CaseRequestParsing.id(id), CaseFactQueries::checks)
+                .orElseThrow(RequestValidation::notFound);
         return slice.list(ROWS_MAX, offset -> days.stream().skip(offset).toList(), ChecksOfDay::of);
     }
 
@@ -147,7 +150,7 @@ public class CaseFilesResource {
         return slice.list(
                 ROWS_MAX,
                 offset -> caseViewService
-                        .list(CaseCalls.id(id), offset, ROWS_MAX)
+                        .list(CaseRequestParsing.id(id), offset, ROWS_MAX)
                         .orElseThrow(RequestValidation::notFound),
                 report -> ReportsResource.ConsumerReport.of(report, Optional.empty()));
     }
@@ -160,7 +163,7 @@ public class CaseFilesResource {
     public Response photo(@PathParam("id") String id, @PathParam("sha256") String hash) {
         return Response.ok(
                         caseViewService
-                                .one(CaseCalls.id(id), hash)
+                                .one(CaseRequestParsing.id(id), hash)
                                 .orElseThrow(RequestValidation::notFound)
                                 .jpeg(),
                         "image/jpeg")
@@ -177,18 +180,19 @@ public class CaseFilesResource {
     @APIResponse(responseCode = "200", description = "The evidence", content = @Content(mediaType = "application/pdf"))
     public Response pdf(
             @PathParam("id") String id,
-            @BeanParam AnswerLanguage language,
+            @BeanParam ResponseLanguage language,
             @QueryParam("notes") @Parameter(description = "true adds the internal notes") @Nullable String notes,
             @QueryParam("photo") @Parameter(description = "The SHA-256 of a photo; may be repeated")
                     List<String> photos,
             @QueryParam("report") @Parameter(description = "The id of a report; may be given 10 times")
                     List<String> reports) {
-        if (reports.size() > EvidenceChoice.REPORTS_MAX) {
-            throw RequestValidation.refuse("REPORTS", "A PDF has at most " + EvidenceChoice.REPORTS_MAX + " reports.");
+        if (reports.size() > EvidencePdfOptions.REPORTS_MAX) {
+            throw RequestValidation.refuse(
+                    "REPORTS", "A PDF has at most " + EvidencePdfOptions.REPORTS_MAX + " reports.");
         }
-        EvidenceChoice choice = new EvidenceChoice(language.chosen(), "true".equals(notes), photos, reports);
+        EvidencePdfOptions choice = new EvidencePdfOptions(language.chosen(), "true".equals(notes), photos, reports);
         return download(
-                evidenceService.read(CaseCalls.id(id), choice).orElseThrow(RequestValidation::notFound),
+                evidenceService.read(CaseRequestParsing.id(id), choice).orElseThrow(RequestValidation::notFound),
                 "application/pdf",
                 "case-" + id + ".pdf");
     }

@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.cases;
 
 import com.jitrace.app.channel.casework.CaseDecision;
 import com.jitrace.app.channel.casework.CaseDecisionService;
-import com.jitrace.app.channel.casework.CaseEntry;
+import com.jitrace.app.channel.casework.CaseTimelineEntry;
 import com.jitrace.app.channel.casework.CaseworkService;
 import com.jitrace.app.channel.question.PartnerQuestionService;
 import com.jitrace.app.organisation.account.Allowed;
@@ -37,7 +37,7 @@ public class CaseworkResource {
             String account) {}
 
     public record CaseNoteRequest(
-            @Schema(description = "1 to " + CaseEntry.WORDS_CHARACTERS_MAX + " characters")
+            @Schema(description = "1 to " + CaseTimelineEntry.WORDS_CHARACTERS_MAX + " characters")
             String words) {}
 
     public record CaseReportRequest(
@@ -45,7 +45,7 @@ public class CaseworkResource {
             String report) {}
 
     public record CaseQuestionRequest(
-            @Schema(description = "1 to " + CaseEntry.WORDS_CHARACTERS_MAX + " characters")
+            @Schema(description = "1 to " + CaseTimelineEntry.WORDS_CHARACTERS_MAX + " characters")
             String words,
 
             @Schema(description = "True sends the partner its items, with units and places")
@@ -54,7 +54,7 @@ public class CaseworkResource {
     public record CaseDecisionRequest(
             @Schema(implementation = CaseDecision.class) String decision,
 
-            @Schema(description = "1 to " + CaseEntry.WORDS_CHARACTERS_MAX + " characters")
+            @Schema(description = "1 to " + CaseTimelineEntry.WORDS_CHARACTERS_MAX + " characters")
             String words) {}
 
     @Inject
@@ -72,7 +72,7 @@ public class CaseworkResource {
     @Operation(operationId = "assignCase", summary = "Give a case to a colleague")
     @APIResponse(responseCode = "204", description = "Stored")
     public Response assign(@PathParam("id") String id, CaseAssignmentRequest request) {
-        return CaseCalls.answer(caseworkService.assign(CaseCalls.id(id), request.account()));
+        return CaseRequestParsing.answer(caseworkService.assign(CaseRequestParsing.id(id), request.account()));
     }
 
     @POST
@@ -81,7 +81,7 @@ public class CaseworkResource {
     @Operation(operationId = "addCaseNote", summary = "Add an internal note to a case")
     @APIResponse(responseCode = "204", description = "Stored")
     public Response note(@PathParam("id") String id, CaseNoteRequest request) {
-        return CaseCalls.answer(caseworkService.note(CaseCalls.id(id), request.words()));
+        return CaseRequestParsing.answer(caseworkService.note(CaseRequestParsing.id(id), request.words()));
     }
 
     @POST
@@ -97,7 +97,8 @@ public class CaseworkResource {
             @PathParam("id") String id,
             @QueryParam("caption") @Parameter(description = "Up to 200 characters") @Nullable String caption,
             byte[] upload) {
-        return CaseCalls.answer(caseworkService.addPhoto(CaseCalls.id(id), upload, Objects.toString(caption, "")));
+        return CaseRequestParsing.answer(
+                caseworkService.addPhoto(CaseRequestParsing.id(id), upload, Objects.toString(caption, "")));
     }
 
     @POST
@@ -106,7 +107,7 @@ public class CaseworkResource {
     @Operation(operationId = "attachCaseReport", summary = "Attach a consumer's report to a case")
     @APIResponse(responseCode = "204", description = "Stored")
     public Response attach(@PathParam("id") String id, CaseReportRequest request) {
-        return CaseCalls.answer(caseworkService.attach(CaseCalls.id(id), request.report()));
+        return CaseRequestParsing.answer(caseworkService.attach(CaseRequestParsing.id(id), request.report()));
     }
 
     @POST
@@ -121,7 +122,8 @@ public class CaseworkResource {
             """))
     @APIResponse(responseCode = "204", description = "Stored")
     public Response ask(@PathParam("id") String id, CaseQuestionRequest request) {
-        return CaseCalls.answer(partnerQuestionService.ask(CaseCalls.id(id), request.words(), request.withItems()));
+        return CaseRequestParsing.answer(
+                partnerQuestionService.ask(CaseRequestParsing.id(id), request.words(), request.withItems()));
     }
 
     @POST
@@ -150,9 +152,9 @@ public class CaseworkResource {
             """))
     @APIResponse(responseCode = "204", description = "Stored")
     public Response decide(@PathParam("id") String id, CaseDecisionRequest request) {
-        return CaseCalls.answer(caseDecisionService.decide(
-                CaseCalls.id(id),
-                CaseCalls.constant(CaseDecision.class, "decision", request.decision()),
+        return CaseRequestParsing.answer(caseDecisionService.decide(
+                CaseRequestParsing.id(id),
+                CaseRequestParsing.constant(CaseDecision.class, "decision", request.decision()),
                 request.words()));
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.cases;
 
-import com.jitrace.app.channel.casefacts.DayChecks;
+import com.jitrace.app.channel.casefacts.DailyCheckCount;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 @Schema(description = "The checks of one day at one place")
@@ -15,7 +15,7 @@ public record ChecksOfDay(
         boolean guessed,
 
         int checks) {
-    static ChecksOfDay of(DayChecks day) {
+    static ChecksOfDay of(DailyCheckCount day) {
         return new ChecksOfDay(
                 day.day().toString(),
                 day.place().region(),

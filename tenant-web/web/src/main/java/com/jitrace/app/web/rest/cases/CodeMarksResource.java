@@ -2,9 +2,9 @@ package com.jitrace.app.web.rest.cases;
 
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.casework.CaseDecisionService;
-import com.jitrace.app.channel.casework.CaseEntry;
+import com.jitrace.app.channel.casework.CaseTimelineEntry;
 import com.jitrace.app.channel.casework.CodeCheckViewService;
-import com.jitrace.app.consumer.scananalysis.CodeMark;
+import com.jitrace.app.consumer.scananalysis.CodeCopyMark;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.rest.RequestValidation;
@@ -37,13 +37,13 @@ public class CodeMarksResource {
 
     public record CodeMarkRequest(
             @Schema(description = ITEM) String item,
-            @Schema(implementation = CodeMark.class) String mark,
+            @Schema(implementation = CodeCopyMark.class) String mark,
 
-            @Schema(description = "1 to " + CaseEntry.WORDS_CHARACTERS_MAX + " characters")
+            @Schema(description = "1 to " + CaseTimelineEntry.WORDS_CHARACTERS_MAX + " characters")
             String words) {}
 
     public record CodeMarkAnswer(
-            CodeMark mark,
+            CodeCopyMark mark,
             int checks,
             @Schema(description = "Newest first") List<ChecksOfDay> days,
 
@@ -83,7 +83,9 @@ public class CodeMarksResource {
             """))
     @APIResponse(responseCode = "204", description = "Stored")
     public Response mark(CodeMarkRequest request) {
-        return CaseCalls.answer(caseDecisionService.mark(
-                request.item(), CaseCalls.constant(CodeMark.class, "mark", request.mark()), request.words()));
+        return CaseRequestParsing.answer(caseDecisionService.mark(
+                request.item(),
+                CaseRequestParsing.constant(CodeCopyMark.class, "mark", request.mark()),
+                request.words()));
     }
 }

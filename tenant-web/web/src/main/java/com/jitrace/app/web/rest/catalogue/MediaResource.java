@@ -11,7 +11,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.security.Problem;
-import com.jitrace.app.web.security.RestProblems;
+import com.jitrace.app.web.security.RestExceptionMapper;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -111,7 +111,7 @@ public class MediaResource {
 
     private static Response refused(MediaUploadService.NotTaken why) {
         String code = why.reason().replaceFirst("^(part[.])?file[.-]", "");
-        Response answer = RestProblems.response(new Problem(
+        Response answer = RestExceptionMapper.response(new Problem(
                 status(why.reason()),
                 "FILE_" + code.toUpperCase(java.util.Locale.ROOT).replace('-', '_'),
                 "Not a file that is taken here",

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.security.Problem;
-import com.jitrace.app.web.security.RestProblems;
+import com.jitrace.app.web.security.RestExceptionMapper;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -52,14 +52,14 @@ public class PicturesResource {
                         .entity(new StoredPicture(taken.hash()))
                         .build();
             case PictureService.NoSpace full ->
-                RestProblems.response(new Problem(
+                RestExceptionMapper.response(new Problem(
                         UNPROCESSABLE,
                         "PICTURE_NO_SPACE",
                         "No room for more pictures",
                         "Your pictures take " + (PictureService.SPACE_BYTES_MAX >> 20)
                                 + " MB together. Use one that you have uploaded before."));
             case PictureService.NotTaken unreadable ->
-                RestProblems.response(new Problem(
+                RestExceptionMapper.response(new Problem(
                         UNSUPPORTED,
                         "PICTURE",
                         "Not a picture that is taken here",

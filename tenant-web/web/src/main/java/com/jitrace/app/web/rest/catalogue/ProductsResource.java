@@ -15,7 +15,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.ListResponse;
@@ -23,7 +23,7 @@ import com.jitrace.app.web.rest.NoteResponse;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.rest.SentFields;
+import com.jitrace.app.web.rest.SentRequestFields;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -184,7 +184,8 @@ public class ProductsResource {
             return refused("SHEET", List.of(unitFault.get()));
         }
         ProductForm form = product.over(
-                productService.published(product.gtin()), SentFields.of(request).nulls());
+                productService.published(product.gtin()),
+                SentRequestFields.of(request).nulls());
         return switch (productService.take(form, product.translationsByLanguage())) {
             case ProductService.Described described -> {
                 boolean newSku = product.sku()
@@ -232,7 +233,7 @@ public class ProductsResource {
                 .toList();
     }
 
-    private static Response taken(List<Long> submissions, int changed, List<Sentence> notes) {
+    private static Response taken(List<Long> submissions, int changed, List<LocalisableMessage> notes) {
         return submissions.isEmpty()
                 ? Response.ok(new ProductsTaken(Optional.empty(), Optional.of(changed), NoteResponse.of(notes)))
                         .build()

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest.catalogue;
 
 import com.jitrace.app.goods.catalogue.TranslationImporter;
-import com.jitrace.app.goods.translation.BrandPhrase;
 import com.jitrace.app.goods.translation.PhraseTranslationService;
+import com.jitrace.app.goods.translation.TranslatedBrandText;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -71,8 +71,8 @@ public class TranslationsResource {
     @NeedsScope(ApiKeyScope.CATALOGUE)
     @Operation(operationId = "writeTranslation", summary = "Translate one of the brand's texts")
     public void write(TranslatedText text) {
-        List<FieldFault> faults =
-                phraseTranslationService.keep(new BrandPhrase(text.original(), text.language(), text.translation()));
+        List<FieldFault> faults = phraseTranslationService.keep(
+                new TranslatedBrandText(text.original(), text.language(), text.translation()));
         if (!faults.isEmpty()) {
             throw new WebApplicationException(ListResponse.refused(faults));
         }

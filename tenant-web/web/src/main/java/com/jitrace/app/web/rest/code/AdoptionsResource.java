@@ -2,8 +2,8 @@ package com.jitrace.app.web.rest.code;
 
 import com.jitrace.app.goods.adoption.SerialAdoptionQueries;
 import com.jitrace.app.goods.adoption.SerialAdoptionService;
-import com.jitrace.app.goods.adoption.SerialForm;
 import com.jitrace.app.goods.adoption.SerialImporter;
+import com.jitrace.app.goods.adoption.SerialListOptions;
 import com.jitrace.app.goods.adoption.SerialPermitService;
 import com.jitrace.app.goods.adoption.SerialUploadService;
 import com.jitrace.app.goods.serial.SerialAdoption;
@@ -137,7 +137,8 @@ public class AdoptionsResource {
     public Response adopt(AdoptionRequest request) {
         return ListResponse.of(serialAdoptionService.adopt(
                 request.gtin(),
-                new SerialForm(!request.alone().orElse(false), request.random().orElse(false)),
+                new SerialListOptions(
+                        !request.alone().orElse(false), request.random().orElse(false)),
                 request.serials()));
     }
 

@@ -9,7 +9,7 @@ import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.work.JobResponse;
 import com.jitrace.app.web.security.Problem;
-import com.jitrace.app.web.security.RestProblems;
+import com.jitrace.app.web.security.RestExceptionMapper;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -95,7 +95,7 @@ public class ExportsResource {
                     .entity(new ExportLink(href, linked.expiresAt()))
                     .build();
         } else if (outcome instanceof CodeDownloadService.TooMany) {
-            return RestProblems.response(new Problem(
+            return RestExceptionMapper.response(new Problem(
                     409,
                     "TOO_MANY_LINKS",
                     "No more links",
@@ -116,7 +116,7 @@ public class ExportsResource {
     public Response fetch(@PathParam("token") String token, @Context HttpServletRequest request) {
         if (!request.getMethod().equals(HttpMethod.GET)) {
             // JAX-RS calls this method for HEAD too, which must not use up the link.
-            return RestProblems.response(Problem.of(405));
+            return RestExceptionMapper.response(Problem.of(405));
         }
         return codeDownloadService.fetch(token).map(FileDownloads::stream).orElseThrow(RequestValidation::notFound);
     }

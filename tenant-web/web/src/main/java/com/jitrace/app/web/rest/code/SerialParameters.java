@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.code;
 
-import com.jitrace.app.goods.adoption.SerialForm;
 import com.jitrace.app.goods.adoption.SerialImporter;
+import com.jitrace.app.goods.adoption.SerialListOptions;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.QueryParam;
@@ -26,8 +26,8 @@ public class SerialParameters {
         return gtin;
     }
 
-    SerialForm form() {
-        return new SerialForm(!alone, random);
+    SerialListOptions form() {
+        return new SerialListOptions(!alone, random);
     }
 
     public ImportOptions options() {

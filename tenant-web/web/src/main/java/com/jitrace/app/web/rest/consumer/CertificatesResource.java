@@ -3,8 +3,8 @@ package com.jitrace.app.web.rest.consumer;
 import com.jitrace.app.consumer.certificate.CredentialStatusListService;
 import com.jitrace.app.consumer.certificate.OwnerCertificateService;
 import com.jitrace.app.consumer.ownership.OwnableItemJson;
-import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
 import com.nimbusds.jwt.JWT;
@@ -58,7 +58,7 @@ public class CertificatesResource {
     @Consumes("application/json")
     @Operation(operationId = "checkCertificate", summary = "Check whether a certificate is still valid")
     @APIResponseSchema(value = OwnableItemResponse.class, responseCode = "200")
-    public JsonObject check(CertificateCheck request, @BeanParam AnswerLanguage language) {
+    public JsonObject check(CertificateCheck request, @BeanParam ResponseLanguage language) {
         return ownerCertificateService
                 .check(request.sha256())
                 .map(known -> OwnableItemJson.ofCertificate(known.item(), language.ofConsumer(), known.holds()))
@@ -89,7 +89,7 @@ public class CertificatesResource {
             @PathParam("list") int list,
             @QueryParam("format") @DefaultValue("") @Parameter(description = "jwt for a list that is secured as a JWT")
                     String format) {
-        OwnerCalls.unlessTooSoon(rateLimits.readStatusList(ClientAddress.of(http)));
+        OwnerRequestSupport.unlessTooSoon(rateLimits.readStatusList(ClientAddress.of(http)));
         boolean jwt =
                 format.equals("jwt") || String.valueOf(http.getHeader("Accept")).startsWith(JWT);
         Response.ResponseBuilder answer = Response.ok(credentialStatusListService

@@ -5,7 +5,7 @@ import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Countries;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.rest.AnswerLanguage;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DefaultValue;
@@ -47,7 +47,7 @@ public class CitiesResource {
             description = "At most one place for each region.")
     public List<NamedPlace> named(
             @QueryParam("name") @DefaultValue("") @Parameter(description = "Of a city or region") String typed,
-            @BeanParam AnswerLanguage answerLanguage) {
+            @BeanParam ResponseLanguage answerLanguage) {
         String given = typed.strip();
         String name = given.substring(0, Math.min(given.length(), NAME_CHARACTERS_MAX));
         Language language = answerLanguage.ofConsumer();

@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.consumer;
 import com.jitrace.app.consumer.dispute.DisputeCase;
 import com.jitrace.app.consumer.dispute.DisputeService;
 import com.jitrace.app.consumer.ownership.OwnableItem;
-import com.jitrace.app.consumer.ownership.OwnerAnswer;
+import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -40,13 +40,13 @@ public class DisputesResource {
                     enumeration = {"OPEN", "DECLINED", "ACCEPTED"},
                     description = "An accepted key can claim the item with an empty inner")
             String stage) {
-        static DisputeAnswer of(OwnerAnswer<DisputeCase.Outcome> answer) {
-            return new DisputeAnswer(OwnerCalls.granted(answer).name());
+        static DisputeAnswer of(OwnerRequestResult<DisputeCase.Outcome> answer) {
+            return new DisputeAnswer(OwnerRequestSupport.granted(answer).name());
         }
     }
 
     @Inject
-    private OwnerCalls calls;
+    private OwnerRequestSupport ownerRequestSupport;
 
     @Inject
     private GuessProofOfWork guessProofOfWork;
@@ -58,7 +58,7 @@ public class DisputesResource {
     @NeedsScope(ApiKeyScope.READ)
     @Operation(operationId = "openDispute", summary = "Tell the brand that the item was bought new")
     public DisputeAnswer open(@BeanParam ItemAddress address, DisputeRequest request) {
-        OwnableItem item = calls.item(address);
+        OwnableItem item = ownerRequestSupport.item(address);
         return DisputeAnswer.of(guessProofOfWork.hiddenCode(
                 item,
                 request.inner(),
@@ -71,7 +71,7 @@ public class DisputesResource {
     @NeedsScope(ApiKeyScope.READ)
     @Operation(operationId = "readDispute", summary = "Get the stage of a dispute")
     public DisputeAnswer follow(@BeanParam ItemAddress address, DisputeKey request) {
-        return DisputeAnswer.of(disputeService.follow(calls.item(address), request.k()));
+        return DisputeAnswer.of(disputeService.follow(ownerRequestSupport.item(address), request.k()));
     }
 
     @POST
@@ -79,7 +79,7 @@ public class DisputesResource {
     @NeedsScope(ApiKeyScope.READ)
     @Operation(operationId = "eraseDisputeWords", summary = "Erase what the buyer wrote in a dispute")
     public void erase(@BeanParam ItemAddress address, DisputeKey request) {
-        disputeService.eraseWords(calls.item(address), request.k());
+        disputeService.eraseWords(ownerRequestSupport.item(address), request.k());
     }
 
     @POST
@@ -90,6 +90,6 @@ public class DisputesResource {
             summary = "Answer a dispute as the owner",
             description = "Signed with the act dispute; for is the answer.")
     public void answer(@BeanParam ItemAddress address, SignedRequest request) {
-        OwnerCalls.granted(disputeService.answer(calls.item(address), request.signed()));
+        OwnerRequestSupport.granted(disputeService.answer(ownerRequestSupport.item(address), request.signed()));
     }
 }

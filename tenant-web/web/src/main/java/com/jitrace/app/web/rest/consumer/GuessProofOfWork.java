@@ -2,12 +2,12 @@ package com.jitrace.app.web.rest.consumer;
 
 import com.jitrace.app.consumer.ownership.HiddenCodeUseCounter;
 import com.jitrace.app.consumer.ownership.OwnableItem;
-import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.web.security.Problem;
-import com.jitrace.app.web.security.RestProblems;
+import com.jitrace.app.web.security.RestExceptionMapper;
 import com.jitrace.app.web.security.address.ClientAddress;
 import com.jitrace.app.web.security.address.CodeGuessLimiter;
 import com.jitrace.app.web.security.address.HiddenCodeLimiter;
@@ -57,10 +57,11 @@ public class GuessProofOfWork {
      *
      * @param key the public key for which the code was typed, or ""
      */
-    <T> OwnerAnswer<T> hiddenCode(OwnableItem item, String typed, String key, Supplier<OwnerAnswer<T>> attempt) {
+    <T> OwnerRequestResult<T> hiddenCode(
+            OwnableItem item, String typed, String key, Supplier<OwnerRequestResult<T>> attempt) {
         String from = ClientAddress.of(http);
         demand(hiddenCodes.ask(from, item.id(), solution()), "Too many wrong hidden codes", "Wait one minute.");
-        OwnerAnswer<T> answer = attempt.get();
+        OwnerRequestResult<T> answer = attempt.get();
         if (answer.equals(OwnerRefusal.HIDDEN_CODE.answer())) {
             hiddenCodes.wrong(from, item.id());
         }
@@ -74,12 +75,13 @@ public class GuessProofOfWork {
 
     private void demand(CodeGuessLimiter.Price price, String title, String wait) {
         if (price == CodeGuessLimiter.Price.NONE) {
-            throw new WebApplicationException(RestProblems.response(new Problem(TOO_MANY, "GUESSES", title, wait)));
+            throw new WebApplicationException(
+                    RestExceptionMapper.response(new Problem(TOO_MANY, "GUESSES", title, wait)));
         } else if (price == CodeGuessLimiter.Price.WORK) {
             String how = "Find a counter so that SHA-256(challenge \".\" counter) begins with "
                     + CodeGuessLimiter.WORK_BITS + " zero bits and send challenge.counter in the header " + WORK + ".";
             throw new WebApplicationException(
-                    Response.fromResponse(RestProblems.response(new Problem(TOO_MANY, "GUESSES", title, how)))
+                    Response.fromResponse(RestExceptionMapper.response(new Problem(TOO_MANY, "GUESSES", title, how)))
                             .header(WORK, codes.challenge(ClientAddress.of(http)))
                             .build());
         }

@@ -13,16 +13,16 @@ import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Countries;
 import com.jitrace.app.geo.NearestTownFinder;
-import com.jitrace.app.geo.TypedPlace;
+import com.jitrace.app.geo.UnresolvedPlaceInput;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Languages;
 import com.jitrace.app.web.publicpage.PassportLinks;
-import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RequestWithAlternatives;
 import com.jitrace.app.web.security.address.ClientAddress;
-import com.jitrace.app.web.security.address.RegionSources;
+import com.jitrace.app.web.security.address.GeolocationSources;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -68,7 +68,7 @@ public class ItemsResource {
 
             @Schema(description = "Without the others: the name of one city, or a Chinese address")
             Optional<String> city)
-            implements HasAlternatives {
+            implements RequestWithAlternatives {
         @Override
         public Set<String> unused(Set<String> sent) {
             if (sent.contains("near")) {
@@ -238,7 +238,7 @@ public class ItemsResource {
     }
 
     private static String area(String city) {
-        return new TypedPlace("", city)
+        return new UnresolvedPlaceInput("", city)
                 .area()
                 .filter(area -> !Countries.known(area))
                 .orElseGet(() -> region(city));
@@ -269,7 +269,7 @@ public class ItemsResource {
                 address.serial(),
                 location,
                 tapping.apply(PageVisit.of(http.getMethod(), ClientAddress.of(http), http::getHeader)
-                        .withGuess(RegionSources.guess(http))));
+                        .withGuess(GeolocationSources.guess(http))));
         Verdict verdict = answer.verdict();
         if (verdict.state() == VerdictState.UNKNOWN && !verdict.isGuessable()) {
             guessProofOfWork.unknownCode(address.serial());

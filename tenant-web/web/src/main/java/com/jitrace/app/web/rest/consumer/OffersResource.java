@@ -58,7 +58,7 @@ public class OffersResource {
             String sig) {}
 
     @Inject
-    private OwnerCalls calls;
+    private OwnerRequestSupport ownerRequestSupport;
 
     @Inject
     private HandoverService handoverService;
@@ -69,8 +69,10 @@ public class OffersResource {
     @NeedsScope(ApiKeyScope.READ)
     @Operation(operationId = "openOffer", summary = "Create an invitation to take an item over")
     public void invite(@BeanParam ItemAddress address, OfferRequest request) {
-        OwnerCalls.granted(handoverService.invite(
-                calls.item(address), request.signed(), request.offerSig().orElse("")));
+        OwnerRequestSupport.granted(handoverService.invite(
+                ownerRequestSupport.item(address),
+                request.signed(),
+                request.offerSig().orElse("")));
     }
 
     @POST
@@ -80,7 +82,7 @@ public class OffersResource {
     @Operation(operationId = "readOffer", summary = "Get an invitation's expiry and who accepted it")
     public OfferAnswer read(@BeanParam ItemAddress address, OfferReading request) {
         HandoverService.OpenOffer offer =
-                OwnerCalls.granted(handoverService.find(calls.item(address), request.invite()));
+                OwnerRequestSupport.granted(handoverService.find(ownerRequestSupport.item(address), request.invite()));
         return new OfferAnswer(
                 offer.notAfter(), offer.isPresent(), offer.taker().key());
     }
@@ -92,8 +94,8 @@ public class OffersResource {
     @Operation(operationId = "acceptOffer", summary = "Accept an invitation to take the item over")
     @APIResponseSchema(value = OwnerSequence.class, responseCode = "202")
     public Response accept(@BeanParam ItemAddress address, OfferAcceptance request) {
-        return OwnerCalls.waiting(handoverService.accept(
-                calls.item(address),
+        return OwnerRequestSupport.waiting(handoverService.accept(
+                ownerRequestSupport.item(address),
                 request.invite(),
                 new HandoverService.Acceptance(request.k(), request.byInvite(), request.byTaker())));
     }
@@ -107,7 +109,7 @@ public class OffersResource {
             summary = "End an invitation",
             description = "Signed with the act cancel; for is empty.")
     public void cancel(@BeanParam ItemAddress address, SignedRequest request) {
-        OwnerCalls.granted(handoverService.cancel(calls.item(address), request.signed()));
+        OwnerRequestSupport.granted(handoverService.cancel(ownerRequestSupport.item(address), request.signed()));
     }
 
     @POST
@@ -117,7 +119,7 @@ public class OffersResource {
     @Operation(operationId = "transferItem", summary = "Hand the item over")
     @APIResponseSchema(value = OwnerSequence.class, responseCode = "202")
     public Response handOver(@BeanParam ItemAddress address, OwnerTransfer request) {
-        return OwnerCalls.waiting(
-                handoverService.handOver(calls.item(address), request.invite(), request.k(), request.sig()));
+        return OwnerRequestSupport.waiting(handoverService.handOver(
+                ownerRequestSupport.item(address), request.invite(), request.k(), request.sig()));
     }
 }

@@ -2,10 +2,10 @@ package com.jitrace.app.web.rest.consumer;
 
 import com.jitrace.app.consumer.ownership.ItemClaimService;
 import com.jitrace.app.consumer.ownership.OwnableItem;
-import com.jitrace.app.consumer.ownership.Purchase;
+import com.jitrace.app.consumer.ownership.PurchaseDetails;
 import com.jitrace.app.organisation.account.ApiKeyScope;
-import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RequestWithAlternatives;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -49,16 +49,16 @@ public class OwnerClaimsResource {
 
             @Schema(description = "Required with a region: when it was bought, like 2026-12-24")
             Optional<String> day)
-            implements HasAlternatives {
+            implements RequestWithAlternatives {
         @Override
         public Set<String> unused(Set<String> sent) {
             return sent.contains("region") ? Set.of() : Set.of("city", "day");
         }
 
-        Optional<Purchase> purchase() {
+        Optional<PurchaseDetails> purchase() {
             try {
-                return region.map(named ->
-                        new Purchase(named, city.orElse(""), LocalDate.parse(RequestValidation.text(day, "day"))));
+                return region.map(named -> new PurchaseDetails(
+                        named, city.orElse(""), LocalDate.parse(RequestValidation.text(day, "day"))));
             } catch (DateTimeParseException e) {
                 throw RequestValidation.refuse("FIELD_FORM", "The day is written like 2026-12-24.");
             }
@@ -66,7 +66,7 @@ public class OwnerClaimsResource {
     }
 
     @Inject
-    private OwnerCalls calls;
+    private OwnerRequestSupport ownerRequestSupport;
 
     @Inject
     private GuessProofOfWork guessProofOfWork;
@@ -83,8 +83,8 @@ public class OwnerClaimsResource {
             summary = "Compare the hidden code",
             description = "Records nothing, but wrong codes are counted and slow the client down.")
     public void check(@BeanParam ItemAddress address, HiddenCodeCheck request) {
-        OwnableItem item = calls.item(address);
-        OwnerCalls.granted(guessProofOfWork.hiddenCode(
+        OwnableItem item = ownerRequestSupport.item(address);
+        OwnerRequestSupport.granted(guessProofOfWork.hiddenCode(
                 item, request.inner(), "", () -> itemClaimService.checkHiddenCode(item, request.inner())));
     }
 
@@ -100,8 +100,8 @@ public class OwnerClaimsResource {
             """)
     @APIResponseSchema(value = OwnerSequence.class, responseCode = "202")
     public Response claim(@BeanParam ItemAddress address, OwnerClaim request) {
-        OwnableItem item = calls.item(address);
-        return OwnerCalls.waiting(guessProofOfWork.hiddenCode(
+        OwnableItem item = ownerRequestSupport.item(address);
+        return OwnerRequestSupport.waiting(guessProofOfWork.hiddenCode(
                 item,
                 request.inner(),
                 request.k(),

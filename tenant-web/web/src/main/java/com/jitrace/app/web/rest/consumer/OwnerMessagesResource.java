@@ -68,8 +68,8 @@ public class OwnerMessagesResource {
     @Consumes("application/json")
     @Operation(operationId = "answerOwnerMail", summary = "Confirm or erase an address by its link")
     public void answer(OwnerMailChoice request) {
-        OwnerCalls.unlessTooSoon(visitors.useLink(ClientAddress.of(http)));
-        OwnerCalls.granted(ownerMailLinkService.answer(request.token(), request.choice()));
+        OwnerRequestSupport.unlessTooSoon(visitors.useLink(ClientAddress.of(http)));
+        OwnerRequestSupport.granted(ownerMailLinkService.answer(request.token(), request.choice()));
     }
 
     @POST
@@ -77,7 +77,8 @@ public class OwnerMessagesResource {
     @Consumes("application/json")
     @Operation(operationId = "renewOwnerPush", summary = "Replace a push subscription")
     public void renew(PushRenewal request) {
-        OwnerCalls.unlessTooSoon(visitors.useLink(ClientAddress.of(http)));
-        OwnerCalls.granted(pushAddressRenewalService.renew(request.batches(), request.earlier(), request.renewed()));
+        OwnerRequestSupport.unlessTooSoon(visitors.useLink(ClientAddress.of(http)));
+        OwnerRequestSupport.granted(
+                pushAddressRenewalService.renew(request.batches(), request.earlier(), request.renewed()));
     }
 }

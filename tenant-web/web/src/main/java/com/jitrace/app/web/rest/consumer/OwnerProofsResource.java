@@ -4,7 +4,7 @@ import com.jitrace.app.consumer.certificate.OwnerCertificateService;
 import com.jitrace.app.consumer.ownership.OwnerRequest;
 import com.jitrace.app.consumer.ownership.OwnershipProofService;
 import com.jitrace.app.organisation.account.ApiKeyScope;
-import com.jitrace.app.web.rest.AnswerLanguage;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
 import com.jitrace.app.web.security.operation.NeedsScope;
@@ -32,7 +32,7 @@ public class OwnerProofsResource {
             String number) {}
 
     @Inject
-    private OwnerCalls calls;
+    private OwnerRequestSupport ownerRequestSupport;
 
     @Inject
     private OwnershipProofService ownershipProofService;
@@ -55,8 +55,8 @@ public class OwnerProofsResource {
             summary = "Create a link that proves ownership",
             description = "Signed with the act show; for is up to 120 characters.")
     public ProofLinkAnswer show(@BeanParam ItemAddress address, SignedRequest request) {
-        return new ProofLinkAnswer(
-                OwnerCalls.granted(ownershipProofService.show(calls.item(address), request.signed())));
+        return new ProofLinkAnswer(OwnerRequestSupport.granted(
+                ownershipProofService.show(ownerRequestSupport.item(address), request.signed())));
     }
 
     @POST
@@ -68,7 +68,7 @@ public class OwnerProofsResource {
             summary = "End a proof link",
             description = "Signed with the act end; for is the link's number.")
     public void end(@BeanParam ItemAddress address, SignedRequest request) {
-        OwnerCalls.granted(ownershipProofService.end(calls.item(address), request.signed()));
+        OwnerRequestSupport.granted(ownershipProofService.end(ownerRequestSupport.item(address), request.signed()));
     }
 
     @POST
@@ -80,7 +80,7 @@ public class OwnerProofsResource {
             summary = "Answer a viewer's challenge to a proof link",
             description = "Signed with the act answer; for is four digits.")
     public void answer(@BeanParam ItemAddress address, SignedRequest request) {
-        OwnerCalls.granted(ownershipProofService.answer(calls.item(address), request.signed()));
+        OwnerRequestSupport.granted(ownershipProofService.answer(ownerRequestSupport.item(address), request.signed()));
     }
 
     @POST
@@ -100,11 +100,12 @@ public class OwnerProofsResource {
                 @Content(mediaType = "application/vc"),
                 @Content(mediaType = "application/vc+jwt")
             })
-    public Response certify(@BeanParam ItemAddress address, SignedRequest request, @BeanParam AnswerLanguage language) {
+    public Response certify(
+            @BeanParam ItemAddress address, SignedRequest request, @BeanParam ResponseLanguage language) {
         OwnerRequest signed = request.signed();
-        OwnerCalls.unlessTooSoon(visitors.drawPaper(ClientAddress.of(http)));
-        byte[] file =
-                OwnerCalls.granted(ownerCertificateService.certify(calls.item(address), signed, language.ofConsumer()));
+        OwnerRequestSupport.unlessTooSoon(visitors.drawPaper(ClientAddress.of(http)));
+        byte[] file = OwnerRequestSupport.granted(
+                ownerCertificateService.certify(ownerRequestSupport.item(address), signed, language.ofConsumer()));
         return Response.ok(file, OwnerCertificateService.FORMS.get(signed.subject()))
                 .build();
     }

@@ -1,10 +1,10 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.consumer.message.MessageChoices;
+import com.jitrace.app.consumer.message.OwnerMessagePreferences;
 import com.jitrace.app.consumer.message.OwnerSubscriptionService;
-import com.jitrace.app.consumer.ownership.OwnerAnswer;
+import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.organisation.account.ApiKeyScope;
-import com.jitrace.app.web.rest.AnswerLanguage;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
 import com.jitrace.app.web.security.operation.NeedsScope;
@@ -45,8 +45,8 @@ public class OwnerSubscriptionsResource {
             boolean news,
 
             List<ReceivedNews> received) {
-        static OwnerSubscriptions of(OwnerAnswer<MessageChoices> answer) {
-            MessageChoices choices = OwnerCalls.granted(answer);
+        static OwnerSubscriptions of(OwnerRequestResult<OwnerMessagePreferences> answer) {
+            OwnerMessagePreferences choices = OwnerRequestSupport.granted(answer);
             return new OwnerSubscriptions(
                     choices.phones(),
                     choices.mail(),
@@ -60,7 +60,7 @@ public class OwnerSubscriptionsResource {
     }
 
     @Inject
-    private OwnerCalls calls;
+    private OwnerRequestSupport ownerRequestSupport;
 
     @Inject
     private OwnerSubscriptionService ownerSubscriptionService;
@@ -96,7 +96,8 @@ public class OwnerSubscriptionsResource {
             with. A push message is the JSON `{kind,tag,title,body,link}`.\
             """)
     public OwnerSubscriptions read(@BeanParam ItemAddress address, SignedRequest request) {
-        return OwnerSubscriptions.of(ownerSubscriptionService.read(calls.item(address), request.signed()));
+        return OwnerSubscriptions.of(
+                ownerSubscriptionService.read(ownerRequestSupport.item(address), request.signed()));
     }
 
     @POST
@@ -108,9 +109,9 @@ public class OwnerSubscriptionsResource {
             summary = "Send messages to a phone",
             description = "Signed with the act push; for is endpoint, p256dh and auth, separated by spaces.")
     public OwnerSubscriptions addPhone(
-            @BeanParam ItemAddress address, SignedRequest request, @BeanParam AnswerLanguage language) {
-        return OwnerSubscriptions.of(
-                ownerSubscriptionService.addPhone(calls.item(address), request.signed(), language.ofConsumer()));
+            @BeanParam ItemAddress address, SignedRequest request, @BeanParam ResponseLanguage language) {
+        return OwnerSubscriptions.of(ownerSubscriptionService.addPhone(
+                ownerRequestSupport.item(address), request.signed(), language.ofConsumer()));
     }
 
     @POST
@@ -122,10 +123,10 @@ public class OwnerSubscriptionsResource {
             summary = "Send messages to a mail address",
             description = "Signed with the act mail; for is the address, a space and 32 to 64 secret hex digits.")
     public OwnerSubscriptions setMail(
-            @BeanParam ItemAddress address, SignedRequest request, @BeanParam AnswerLanguage language) {
-        OwnerCalls.unlessTooSoon(visitors.giveMailAddress(ClientAddress.of(http)));
-        return OwnerSubscriptions.of(
-                ownerSubscriptionService.setMail(calls.item(address), request.signed(), language.ofConsumer()));
+            @BeanParam ItemAddress address, SignedRequest request, @BeanParam ResponseLanguage language) {
+        OwnerRequestSupport.unlessTooSoon(visitors.giveMailAddress(ClientAddress.of(http)));
+        return OwnerSubscriptions.of(ownerSubscriptionService.setMail(
+                ownerRequestSupport.item(address), request.signed(), language.ofConsumer()));
     }
 
     @POST
@@ -137,7 +138,8 @@ public class OwnerSubscriptionsResource {
             summary = "Choose to get the brand's news",
             description = "Signed with the act news; for is yes or no.")
     public OwnerSubscriptions chooseNews(@BeanParam ItemAddress address, SignedRequest request) {
-        return OwnerSubscriptions.of(ownerSubscriptionService.chooseNews(calls.item(address), request.signed()));
+        return OwnerSubscriptions.of(
+                ownerSubscriptionService.chooseNews(ownerRequestSupport.item(address), request.signed()));
     }
 
     @POST
@@ -149,6 +151,7 @@ public class OwnerSubscriptionsResource {
             summary = "Erase an owner's phones or address",
             description = "Signed with the act unsubscribe; for is push or mail.")
     public OwnerSubscriptions erase(@BeanParam ItemAddress address, SignedRequest request) {
-        return OwnerSubscriptions.of(ownerSubscriptionService.erase(calls.item(address), request.signed()));
+        return OwnerSubscriptions.of(
+                ownerSubscriptionService.erase(ownerRequestSupport.item(address), request.signed()));
     }
 }

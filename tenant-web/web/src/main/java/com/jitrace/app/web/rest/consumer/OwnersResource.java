@@ -6,9 +6,9 @@ import com.jitrace.app.consumer.ownership.OwnableItemJson;
 import com.jitrace.app.consumer.ownership.OwnerActSubmitter;
 import com.jitrace.app.consumer.ownership.OwnerTextEraser;
 import com.jitrace.app.organisation.account.ApiKeyScope;
-import com.jitrace.app.sync.chainstatus.ChainRules;
-import com.jitrace.app.web.rest.AnswerLanguage;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import com.jitrace.chain.entry.OwnersWord;
 import jakarta.enterprise.context.RequestScoped;
@@ -39,7 +39,7 @@ public class OwnersResource {
             String sig) {}
 
     @Inject
-    private OwnerCalls calls;
+    private OwnerRequestSupport ownerRequestSupport;
 
     @Inject
     private OwnerActSubmitter ownerActSubmitter;
@@ -48,7 +48,7 @@ public class OwnersResource {
     private ItemFlagService itemFlagService;
 
     @Inject
-    private ChainRules rules;
+    private ChainRulesVersion rules;
 
     @Inject
     private OwnerTextEraser ownerTextEraser;
@@ -57,8 +57,8 @@ public class OwnersResource {
     @Path("owner")
     @Operation(operationId = "getOwner", summary = "Get the owner, and the data to sign for a change")
     @APIResponseSchema(value = OwnableItemResponse.class, responseCode = "200")
-    public JsonObject owner(@BeanParam ItemAddress address, @BeanParam AnswerLanguage language) {
-        OwnableItem item = calls.item(address);
+    public JsonObject owner(@BeanParam ItemAddress address, @BeanParam ResponseLanguage language) {
+        OwnableItem item = ownerRequestSupport.item(address);
         return OwnableItemJson.withCode(
                 item, language.ofConsumer(), rules.haveRenounce(), ownerActSubmitter.isWaiting(item));
     }
@@ -79,7 +79,8 @@ public class OwnersResource {
                 .findFirst()
                 .orElseThrow(() -> RequestValidation.refuse(
                         "FIELD_FORM", "The act is stolen, found, withdraw, veto or renounce."));
-        return OwnerCalls.waiting(itemFlagService.flag(calls.item(address), kind, request.sig()));
+        return OwnerRequestSupport.waiting(
+                itemFlagService.flag(ownerRequestSupport.item(address), kind, request.sig()));
     }
 
     @POST
@@ -91,6 +92,6 @@ public class OwnersResource {
             summary = "Erase what owners typed",
             description = "Signed with the act erase; for is empty.")
     public void erase(@BeanParam ItemAddress address, SignedRequest request) {
-        OwnerCalls.granted(ownerTextEraser.erase(calls.item(address), request.signed()));
+        OwnerRequestSupport.granted(ownerTextEraser.erase(ownerRequestSupport.item(address), request.signed()));
     }
 }

@@ -54,7 +54,7 @@ public class ReceiptCodesResource {
             {"code": "7F3KQXSJM1BPHGQSPCDN"}
             """))
     public ReceiptCodeAnswer issue(ReceiptCodeRequest request) {
-        ReceiptCodeService.ReceiptCode code = OwnerCalls.granted(
+        ReceiptCodeService.ReceiptCode code = OwnerRequestSupport.granted(
                 receiptCodeService.issue(request.code(), request.inner().orElse("")));
         return new ReceiptCodeAnswer(code.url(), code.expires().toString());
     }

@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.consumer;
 
 import com.jitrace.app.consumer.ownership.ItemRecoveryService;
 import com.jitrace.app.consumer.ownership.OwnableItem;
-import com.jitrace.app.consumer.ownership.OwnerAnswer;
+import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.ownership.RecoveryCase;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.web.security.operation.NeedsScope;
@@ -44,13 +44,13 @@ public class RecoveriesResource {
             String sig) {}
 
     public record RecoveryAnswer(RecoveryCase.Stage stage) {
-        static RecoveryAnswer of(OwnerAnswer<RecoveryCase.Stage> answer) {
-            return new RecoveryAnswer(OwnerCalls.granted(answer));
+        static RecoveryAnswer of(OwnerRequestResult<RecoveryCase.Stage> answer) {
+            return new RecoveryAnswer(OwnerRequestSupport.granted(answer));
         }
     }
 
     @Inject
-    private OwnerCalls calls;
+    private OwnerRequestSupport ownerRequestSupport;
 
     @Inject
     private GuessProofOfWork guessProofOfWork;
@@ -63,7 +63,7 @@ public class RecoveriesResource {
     @NeedsScope(ApiKeyScope.READ)
     @Operation(operationId = "askForRecovery", summary = "Ask the brand for a new key")
     public RecoveryAnswer ask(@BeanParam ItemAddress address, RecoveryRequest request) {
-        OwnableItem item = calls.item(address);
+        OwnableItem item = ownerRequestSupport.item(address);
         return RecoveryAnswer.of(guessProofOfWork.hiddenCode(
                 item,
                 request.inner(),
@@ -77,7 +77,7 @@ public class RecoveriesResource {
     @NeedsScope(ApiKeyScope.READ)
     @Operation(operationId = "readRecovery", summary = "Get the stage of a recovery")
     public RecoveryAnswer follow(@BeanParam ItemAddress address, RecoveryKey request) {
-        return RecoveryAnswer.of(itemRecoveryService.follow(calls.item(address), request.k()));
+        return RecoveryAnswer.of(itemRecoveryService.follow(ownerRequestSupport.item(address), request.k()));
     }
 
     @POST
@@ -86,7 +86,7 @@ public class RecoveriesResource {
     @NeedsScope(ApiKeyScope.READ)
     @Operation(operationId = "cancelRecovery", summary = "Cancel the request for a new key")
     public void withdraw(@BeanParam ItemAddress address, RecoveryKey request) {
-        itemRecoveryService.withdraw(calls.item(address), request.k());
+        itemRecoveryService.withdraw(ownerRequestSupport.item(address), request.k());
     }
 
     @POST
@@ -99,6 +99,7 @@ public class RecoveriesResource {
             description = "Possible 14 days after the brand's announcement.")
     @APIResponseSchema(value = OwnerSequence.class, responseCode = "202")
     public Response finish(@BeanParam ItemAddress address, RecoveryCompletion request) {
-        return OwnerCalls.waiting(itemRecoveryService.finish(calls.item(address), request.k(), request.sig()));
+        return OwnerRequestSupport.waiting(
+                itemRecoveryService.finish(ownerRequestSupport.item(address), request.k(), request.sig()));
     }
 }

@@ -2,8 +2,8 @@ package com.jitrace.app.web.rest.consumer;
 
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ProblemReportService;
+import com.jitrace.app.consumer.report.ReportDescription;
 import com.jitrace.app.consumer.report.ReportKind;
-import com.jitrace.app.consumer.report.ReportWords;
 import com.jitrace.app.consumer.report.ReportedPlace;
 import com.jitrace.app.consumer.reportpdf.VerdictCaptureService;
 import com.jitrace.app.organisation.account.ApiKeyScope;
@@ -12,7 +12,7 @@ import com.jitrace.app.text.Languages;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.Problem;
-import com.jitrace.app.web.security.RestProblems;
+import com.jitrace.app.web.security.RestExceptionMapper;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
 import com.jitrace.app.web.security.operation.NeedsScope;
@@ -94,7 +94,7 @@ public class ReportingResource {
                         "REGION", "The region must be an ISO 3166-2 code like DE-HH, or the name of one region."));
         long wait = rateLimits.report(ClientAddress.of(http));
         if (wait > 0) {
-            throw new WebApplicationException(RestProblems.response(new Problem(
+            throw new WebApplicationException(RestExceptionMapper.response(new Problem(
                     TOO_MANY, "TOO_MANY", "Too many reports", "Wait " + wait + " seconds, then try again.")));
         }
         String gtin = address.gtin();
@@ -104,7 +104,7 @@ public class ReportingResource {
                 verdictCaptureService.fix(Optional.of(gtin), serial, place.location(), language);
         ProblemReportService.Outcome outcome = problemReportService.report(
                 new ProblemReport.Subject(gtin, serial, fixed.seen()),
-                new ReportWords(
+                new ReportDescription(
                         kind, request.details().orElse(""), request.shop().orElse(""), place.region(), place.city()),
                 List.of(),
                 fixed.answered());

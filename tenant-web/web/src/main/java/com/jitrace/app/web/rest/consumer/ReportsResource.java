@@ -1,11 +1,11 @@
 package com.jitrace.app.web.rest.consumer;
 
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ReportDescription;
 import com.jitrace.app.consumer.report.ReportFilter;
 import com.jitrace.app.consumer.report.ReportHandlingService;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportStatus;
-import com.jitrace.app.consumer.report.ReportWords;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.rest.PageParameters;
@@ -71,7 +71,7 @@ public class ReportsResource {
 
         public static ConsumerReport of(ProblemReport report, Optional<List<String>> photos) {
             ProblemReport.Subject subject = report.subject();
-            ReportWords words = report.words();
+            ReportDescription words = report.words();
             return new ConsumerReport(
                     report.id(),
                     report.reference(),

@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.consumer;
 
 import com.jitrace.app.consumer.service.ServiceBookViewService;
 import com.jitrace.app.consumer.service.ServiceEntry;
-import com.jitrace.app.web.rest.AnswerLanguage;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -40,15 +40,16 @@ public class ServiceBookResource {
             Optional<ItemWarranty> warranty, List<ServiceBookEntry> entries, List<ServiceBookStep> steps) {}
 
     @Inject
-    private OwnerCalls calls;
+    private OwnerRequestSupport ownerRequestSupport;
 
     @Inject
     private ServiceBookViewService serviceBookViewService;
 
     @GET
     @Operation(operationId = "getServiceBook", summary = "Get the warranty and the service book")
-    public ServiceBookAnswer read(@BeanParam ItemAddress address, @BeanParam AnswerLanguage language) {
-        ServiceBookViewService.ItemCare care = serviceBookViewService.read(calls.item(address), language.ofConsumer());
+    public ServiceBookAnswer read(@BeanParam ItemAddress address, @BeanParam ResponseLanguage language) {
+        ServiceBookViewService.ItemCare care =
+                serviceBookViewService.read(ownerRequestSupport.item(address), language.ofConsumer());
         return new ServiceBookAnswer(
                 care.warranty()
                         .map(one -> new ItemWarranty(

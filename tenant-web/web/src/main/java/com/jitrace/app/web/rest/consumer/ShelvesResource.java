@@ -50,10 +50,10 @@ public class ShelvesResource {
         String name = request.name();
         int stored = ownerBackupService.read(name).map(String::length).orElse(0);
         if (stored == 0) {
-            OwnerCalls.unlessTooSoon(visitors.makeShelf(ClientAddress.of(http)));
+            OwnerRequestSupport.unlessTooSoon(visitors.makeShelf(ClientAddress.of(http)));
         }
         int growth = Math.min(request.content().length(), OwnerBackupService.CONTENT_CHARACTERS_MAX) - stored;
-        OwnerCalls.unlessTooSoon(visitors.writeShelf(ClientAddress.of(http), growth));
+        OwnerRequestSupport.unlessTooSoon(visitors.writeShelf(ClientAddress.of(http), growth));
         OwnerBackupService.Outcome outcome = ownerBackupService.write(name, request.content());
         if (outcome == OwnerBackupService.Outcome.FULL) {
             throw RequestValidation.refuse(

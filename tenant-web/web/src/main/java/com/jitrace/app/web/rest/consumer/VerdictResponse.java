@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.consumer;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.consumer.verification.VerdictWording;
-import com.jitrace.app.supply.assembly.ShownPart;
+import com.jitrace.app.supply.assembly.PublicPartView;
 import com.jitrace.app.web.rest.FindingResponse;
 import jakarta.json.JsonObject;
 import java.util.List;
@@ -198,10 +198,10 @@ public record VerdictResponse(
             @Schema(description = "Milliseconds since 1970") long lastBuiltIn,
 
             @Schema(description = "Who recorded their making")
-            ShownPart.Maker maker,
+            PublicPartView.Maker maker,
 
             @Schema(description = "The worst among the pieces")
-            ShownPart.Condition condition) {}
+            PublicPartView.Condition condition) {}
 
     @Schema(description = "The recorded sale")
     public record VerdictSale(

@@ -61,7 +61,8 @@ public class CustomersResource {
     @Path("{id}/plan")
     @Operation(operationId = "assignPlan", summary = "Give a brand a plan, or none")
     public CustomerResponse assign(@PathParam("id") String id, PlanChoice choice) {
-        CustomerCalls.require(licencePlanService.assign(known(id), choice.plan().orElse("")));
+        CustomerRequestChecks.require(
+                licencePlanService.assign(known(id), choice.plan().orElse("")));
         return CustomerResponse.of(known(id));
     }
 
@@ -78,7 +79,7 @@ public class CustomersResource {
     @Path("{id}/refusals")
     @Operation(operationId = "declineLicenceRequest", summary = "Decline a brand's request")
     public CustomerResponse decline(@PathParam("id") String id, OperatorsReason why) {
-        CustomerCalls.require(licenceDecisionService.decline(known(id), why.reason()));
+        CustomerRequestChecks.require(licenceDecisionService.decline(known(id), why.reason()));
         return CustomerResponse.of(known(id));
     }
 
@@ -87,7 +88,7 @@ public class CustomersResource {
     @Path("{id}/suspension")
     @Operation(operationId = "suspendCustomer", summary = "Suspend a brand")
     public CustomerResponse suspend(@PathParam("id") String id, OperatorsReason why) {
-        CustomerCalls.require(customerSuspensionService.suspend(known(id), why.reason()));
+        CustomerRequestChecks.require(customerSuspensionService.suspend(known(id), why.reason()));
         return CustomerResponse.of(known(id));
     }
 

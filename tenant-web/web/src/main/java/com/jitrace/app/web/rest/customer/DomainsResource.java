@@ -43,7 +43,7 @@ public class DomainsResource {
     @Consumes("application/json")
     @Operation(operationId = "addDomain", summary = "Add a domain")
     public List<DomainResponse> add(DomainRequest request) {
-        CustomerCalls.require(brandDomainService.add(request.name()));
+        CustomerRequestChecks.require(brandDomainService.add(request.name()));
         return all();
     }
 
@@ -51,7 +51,7 @@ public class DomainsResource {
     @Path("{name}/validations")
     @Operation(operationId = "validateBrandDomain", summary = "Look for a domain's token")
     public List<DomainResponse> validate(@PathParam("name") String name) {
-        CustomerCalls.require(brandDomainService.validate(name));
+        CustomerRequestChecks.require(brandDomainService.validate(name));
         return all();
     }
 
@@ -60,7 +60,7 @@ public class DomainsResource {
     @Path("choice")
     @Operation(operationId = "chooseDomain", summary = "Choose the domain on new labels")
     public List<DomainResponse> choose(DomainChoice choice) {
-        CustomerCalls.require(brandDomainService.choose(choice.name().orElse("")));
+        CustomerRequestChecks.require(brandDomainService.choose(choice.name().orElse("")));
         return all();
     }
 
@@ -68,6 +68,6 @@ public class DomainsResource {
     @Path("{name}")
     @Operation(operationId = "removeDomain", summary = "Remove a domain that no label carries")
     public void remove(@PathParam("name") String name) {
-        CustomerCalls.require(brandDomainService.remove(name));
+        CustomerRequestChecks.require(brandDomainService.remove(name));
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.customer;
 
-import com.jitrace.app.governance.legal.LegalKind;
+import com.jitrace.app.governance.legal.LegalPageKind;
 import com.jitrace.app.governance.legal.LegalPageService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -47,8 +47,8 @@ public class LegalPagesResource {
     @Consumes("application/json")
     @Operation(operationId = "publishLegalPage", summary = "Publish or remove a legal page")
     public List<LegalPageFields> publish(LegalPageFields page) {
-        CustomerCalls.require(legalPageService.publish(
-                LegalKind.withId(page.kind())
+        CustomerRequestChecks.require(legalPageService.publish(
+                LegalPageKind.withId(page.kind())
                         .orElseThrow(() -> RequestValidation.wrongForm("kind", "terms, privacy, imprint or contact")),
                 Language.named(page.language())
                         .orElseThrow(() -> RequestValidation.wrongForm("language", "en or zh-CN")),

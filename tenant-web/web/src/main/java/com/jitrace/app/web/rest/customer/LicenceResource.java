@@ -48,7 +48,8 @@ public class LicenceResource {
     @Operation(operationId = "requestLicence", summary = "Ask for a further licence")
     @Allowed(Role.BRAND_ADMIN)
     public CustomerResponse request(PlanChoice choice) {
-        CustomerCalls.require(licenceRequestService.request(choice.plan().orElse("")));
+        CustomerRequestChecks.require(
+                licenceRequestService.request(choice.plan().orElse("")));
         return read();
     }
 
@@ -56,7 +57,7 @@ public class LicenceResource {
     @Path("usage/{month}")
     @Operation(operationId = "readUsage", summary = "Read the usage of a month")
     public UsageAnswer usage(@PathParam("month") String month) {
-        MonthlyUsage usage = customerAccountService.ownUsage(CustomerCalls.month(month));
+        MonthlyUsage usage = customerAccountService.ownUsage(CustomerRequestChecks.month(month));
         return new UsageAnswer(
                 usage.month(),
                 usage.codesGranted(),

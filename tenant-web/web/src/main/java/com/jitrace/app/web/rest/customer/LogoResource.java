@@ -41,7 +41,7 @@ public class LogoResource {
     @Operation(operationId = "chooseLogo", summary = "Choose or remove the logo")
     public LogoFields choose(LogoFields logo) {
         if (!brandPresentationService.keepLogo(logo.picture().orElse(""))) {
-            CustomerCalls.require(List.of(FieldFault.of("picture", "product.unknown-picture")));
+            CustomerRequestChecks.require(List.of(FieldFault.of("picture", "product.unknown-picture")));
         }
         return read();
     }

@@ -43,7 +43,7 @@ public class PlansResource {
     @Consumes("application/json")
     @Operation(operationId = "savePlan", summary = "Add a plan, or change the one with this name")
     public List<PlanResponse> save(PlanRequest request) {
-        CustomerCalls.require(licencePlanService.save(
+        CustomerRequestChecks.require(licencePlanService.save(
                 request.name(), request.codes(), request.days(), request.price().orElse("")));
         return all();
     }
@@ -52,6 +52,6 @@ public class PlansResource {
     @Path("{id}")
     @Operation(operationId = "deletePlan", summary = "Delete a plan that no brand has")
     public void delete(@PathParam("id") String id) {
-        CustomerCalls.require(licencePlanService.delete(id));
+        CustomerRequestChecks.require(licencePlanService.delete(id));
     }
 }

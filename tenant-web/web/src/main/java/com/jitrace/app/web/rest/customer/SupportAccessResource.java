@@ -44,7 +44,7 @@ public class SupportAccessResource {
             `NO_SUPPORT_ACCESS`, and for a change 403 `SUPPORT_READS_ONLY`.\
             """)
     public SupportAnswer grant(SupportRequest request) {
-        CustomerCalls.require(supportGrantService.grant(request.hours()));
+        CustomerRequestChecks.require(supportGrantService.grant(request.hours()));
         return read();
     }
 

@@ -48,7 +48,7 @@ public class UsageFilesResource {
             """)
     @APIResponseSchema(value = JobResponse.class, responseCode = "202")
     public Response order(UsageFileRequest request) {
-        Job job = usageFileService.order(CustomerCalls.month(request.month()));
+        Job job = usageFileService.order(CustomerRequestChecks.month(request.month()));
         return Response.accepted(JobResponse.of(job))
                 .location(URI.create("/api/v1/jobs/" + job.id()))
                 .build();

@@ -2,7 +2,7 @@
  *
  * <p>resources and records → SmallRye → <b>description</b> → openapi.json
  *
- * <p>REST request and response bodies are Java records. {@code RequestBodies} validates and binds them,
+ * <p>REST request and response bodies are Java records. {@code RequestBodyBinder} validates and binds them,
  * {@code JsonResponseFilter} writes them, and the build generates the OpenAPI description from them with SmallRye and
  * {@code DescriptionFilter}. The exception is the JSON of verdicts and owners' items: the domain module writes it,
  * because pages and certificates use it too. A test checks that it matches its records.

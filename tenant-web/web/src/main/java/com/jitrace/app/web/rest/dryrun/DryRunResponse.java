@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.dryrun;
 
-import com.jitrace.app.organisation.importing.FileCheck;
-import com.jitrace.app.organisation.importing.RowChange.RowEffect;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
+import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.NoteResponse;
@@ -47,7 +47,7 @@ public record DryRunResponse(
     @Schema(description = "The values are in words, as the console shows them")
     public record DryRunValue(String field, String before, String after) {}
 
-    static DryRunResponse of(FileCheck check) {
+    static DryRunResponse of(ImportFileCheck check) {
         return new DryRunResponse(
                 check.rowCount(),
                 check.count(RowEffect.ADD),
@@ -68,7 +68,7 @@ public record DryRunResponse(
                 NoteResponse.of(check.notes()).orElse(List.of()));
     }
 
-    private static DryRunRow row(FileCheck.ShownRow row) {
+    private static DryRunRow row(ImportFileCheck.ShownRow row) {
         return new DryRunRow(
                 row.line(),
                 row.effect(),

@@ -13,7 +13,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.DirectImportService;
-import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.site.SiteImporter;
 import com.jitrace.app.passport.writing.PassportImporter;
@@ -212,6 +212,6 @@ public class DryRunsResource {
 
     private DryRunResponse answer(DirectImportService.FileRequest request, byte[] file) {
         return DryRunResponse.of(
-                directImportService.dryRun(request, file, new FileCheck.Window(0, DryRunResponse.ROWS_MAX)));
+                directImportService.dryRun(request, file, new ImportFileCheck.Window(0, DryRunResponse.ROWS_MAX)));
     }
 }

@@ -2,8 +2,8 @@ package com.jitrace.app.web.rest.gate;
 
 import com.jitrace.app.supply.gate.GateRequest;
 import com.jitrace.app.supply.gate.SamplingPlan;
-import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RequestWithAlternatives;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ public record GateOpeningRequest(
         Optional<String> sampling,
 
         @Schema(description = "Needed with EVERY and FIRST") Optional<Integer> n)
-        implements HasAlternatives {
+        implements RequestWithAlternatives {
 
     @Override
     public Set<String> unused(Set<String> sent) {

@@ -1,16 +1,16 @@
 package com.jitrace.app.web.rest.gate;
 
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.supply.attachment.AttachmentReader;
+import com.jitrace.app.supply.decision.GatePartUnit;
 import com.jitrace.app.supply.decision.GateRefusalReason;
-import com.jitrace.app.supply.decision.PartUnit;
 import com.jitrace.app.supply.part.EnteredBy;
 import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.supply.receiving.GateScanService;
 import com.jitrace.app.supply.source.PartComparisonService;
 import com.jitrace.app.supply.source.PartSource;
-import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.app.supply.specification.NominalValue;
+import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.RestResponses;
 import java.util.List;
@@ -139,7 +139,7 @@ public record GateScanResponse(
             boolean number,
 
             boolean required) {
-        static WantedMeasurement of(Characteristic one) {
+        static WantedMeasurement of(SpecificationCharacteristic one) {
             return new WantedMeasurement(
                     one.name(),
                     one.unit(),
@@ -189,10 +189,10 @@ public record GateScanResponse(
                         .toList()),
                 Optional.of(decided.toMeasure()),
                 Optional.of(scan.reasons().contains(GateRefusalReason.MISTYPED)
-                        && LabelText.suggestsOtherKeyboard(scan.seen())),
+                        && ScannedLabelText.suggestsOtherKeyboard(scan.seen())),
                 Optional.of(decided.again()),
-                scan.unit().map(PartUnit::id),
-                scan.unit().map(PartUnit::parts),
+                scan.unit().map(GatePartUnit::id),
+                scan.unit().map(GatePartUnit::parts),
                 scan.unit().map(GateUnitTrouble::of));
     }
 

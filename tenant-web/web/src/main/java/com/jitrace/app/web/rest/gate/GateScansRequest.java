@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest.gate;
 
 import com.jitrace.app.supply.decision.ScanRequest;
-import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RequestWithAlternatives;
 import com.jitrace.app.web.rest.part.MeasurementRequest;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ public record GateScansRequest(
 
         @Schema(description = "The device put the part aside while it had no network")
         Optional<Boolean> asideOffline)
-        implements HasAlternatives {
+        implements RequestWithAlternatives {
 
     @Override
     public Set<String> unused(Set<String> sent) {

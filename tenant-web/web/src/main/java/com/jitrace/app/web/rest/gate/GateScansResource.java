@@ -7,8 +7,8 @@ import com.jitrace.app.supply.receiving.DecidedScanQueries;
 import com.jitrace.app.supply.receiving.GateScanService;
 import com.jitrace.app.supply.source.PartComparisonService;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -48,7 +48,7 @@ public class GateScansResource {
 
     @POST
     @NeedsScope(ApiKeyScope.CAPTURE)
-    @ScanLists.Checked
+    @ScanListLimitInterceptor.Checked
     @Operation(operationId = "scanAtGate", summary = "Judge scanned parts", description = """
             Takes one scan, or up to 100 in scans. If one of them has the wrong form, none is judged.
 
@@ -57,7 +57,7 @@ public class GateScansResource {
             IN_UNIT, because the unit is received only as a whole.\
             """)
     public GateScansAnswer scan(
-            @PathParam("gate") String gate, GateScansRequest request, @BeanParam AnswerLanguage language) {
+            @PathParam("gate") String gate, GateScansRequest request, @BeanParam ResponseLanguage language) {
         return new GateScansAnswer(gateScanService.scan(gate, request.all()).stream()
                 .map(answer -> answer(answer, language.chosen()))
                 .toList());

@@ -1,14 +1,14 @@
 package com.jitrace.app.web.rest.gate;
 
+import com.jitrace.app.supply.decision.GatePartUnit;
 import com.jitrace.app.supply.decision.GateRefusalReason;
-import com.jitrace.app.supply.decision.PartUnit;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 @Schema(description = "Parts of a unit that must not come in")
 public record GateUnitTrouble(
         @Schema(description = "Like 7F3KQ/1-2") String items, List<GateRefusalReason> reasons) {
-    static List<GateUnitTrouble> of(PartUnit unit) {
+    static List<GateUnitTrouble> of(GatePartUnit unit) {
         return unit.troubles().stream()
                 .map(some -> new GateUnitTrouble(some.shown(), some.reasons()))
                 .toList();

@@ -5,9 +5,9 @@ import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.receiving.PartHoldService;
-import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RequestWithAlternatives;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -44,7 +44,7 @@ public class HoldsResource {
 
             Optional<Integer> last,
             @Schema(description = "1 to 300 characters") String reason)
-            implements HasAlternatives {
+            implements RequestWithAlternatives {
         @Override
         public Set<String> unused(Set<String> sent) {
             return sent.contains("lot") ? Set.of("batch", "first", "last") : Set.of();

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest.gate;
 
+import com.jitrace.app.supply.decision.GatePartItem;
+import com.jitrace.app.supply.decision.GatePartUnit;
 import com.jitrace.app.supply.decision.GateVerdictKind;
-import com.jitrace.app.supply.decision.PartItem;
-import com.jitrace.app.supply.decision.PartUnit;
 import com.jitrace.app.supply.receiving.DecidedScanQueries;
 import com.jitrace.app.supply.receiving.GateScan;
 import java.util.List;
@@ -100,8 +100,8 @@ public record StoredGateDecision(
                 scan.scannedAt(),
                 scan.decidedAt(),
                 scan.decidedByName(),
-                scan.unit().map(PartUnit::id),
-                scan.unit().map(PartUnit::parts),
+                scan.unit().map(GatePartUnit::id),
+                scan.unit().map(GatePartUnit::parts),
                 scan.unit().map(GateUnitTrouble::of),
                 view.map(DecidedScanQueries.View::product),
                 view.map(found -> found.scan().measured()),
@@ -109,7 +109,7 @@ public record StoredGateDecision(
                 view.map(DecidedScanQueries.View::chainReason));
     }
 
-    static String name(PartItem item) {
+    static String name(GatePartItem item) {
         return item.ref() + "/" + item.index();
     }
 }

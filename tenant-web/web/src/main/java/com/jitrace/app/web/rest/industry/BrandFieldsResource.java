@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest.industry;
 
-import com.jitrace.app.extension.FieldType;
+import com.jitrace.app.extension.PackFieldType;
 import com.jitrace.app.extension.PackSettingsService;
-import com.jitrace.app.extension.editing.FieldInput;
+import com.jitrace.app.extension.editing.CustomFieldInput;
 import com.jitrace.app.extension.editing.RuleSetDraftService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -44,7 +44,7 @@ public class BrandFieldsResource {
             String id,
 
             FieldTarget target,
-            FieldType type,
+            PackFieldType type,
             String label,
             Optional<String> chineseLabel,
             @Schema(description = "Of a number") Optional<String> unit,
@@ -69,12 +69,12 @@ public class BrandFieldsResource {
                 .map(field -> new OwnField(
                         field.id(),
                         FieldTarget.valueOf(field.target().name()),
-                        FieldType.valueOf(field.factType().name()),
+                        PackFieldType.valueOf(field.factType().name()),
                         field.label().in(Language.ENGLISH.locale()),
                         Optional.of(field.label().in(Language.CHINESE.locale())),
                         Optional.of(field.unit().map(Unit::symbol).orElse("")),
                         Optional.of(field.choices()),
-                        file.page().contains(FieldInput.fact(field.target(), "", field.id())),
+                        file.page().contains(CustomFieldInput.fact(field.target(), "", field.id())),
                         Optional.of(field.closed())))
                 .toList();
     }
@@ -85,7 +85,7 @@ public class BrandFieldsResource {
     @Operation(operationId = "writeOwnField", summary = "Add or replace an own field")
     @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response write(OwnField field) {
-        return ListResponse.of(drafts.saveField(new FieldInput(
+        return ListResponse.of(drafts.saveField(new CustomFieldInput(
                 field.id(),
                 FieldDefinition.Target.valueOf(field.target().name()),
                 "",

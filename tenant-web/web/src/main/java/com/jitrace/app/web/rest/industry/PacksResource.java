@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.industry;
 
+import com.jitrace.app.extension.BrandPackSettings;
 import com.jitrace.app.extension.BrandPacks;
-import com.jitrace.app.extension.PackChoice;
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.extension.PackSettingsService;
 import com.jitrace.app.insight.industry.PackFindingQueries;
@@ -10,12 +10,12 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.FieldResponse;
 import com.jitrace.app.web.rest.FindingResponse;
 import com.jitrace.app.web.rest.ListResponse;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.work.JobResponse;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -95,14 +95,14 @@ public class PacksResource {
 
     @GET
     @Operation(operationId = "listPacks", summary = "List the installed industry packs")
-    public List<PackAnswer> all(@BeanParam AnswerLanguage language) {
+    public List<PackAnswer> all(@BeanParam ResponseLanguage language) {
         return packSettingsService.own().installed().stream()
                 .map(pack -> answer(pack, language.chosen()))
                 .toList();
     }
 
     private PackAnswer answer(PackDescription pack, Language language) {
-        PackChoice choice = packSettingsService.choice(pack.id());
+        BrandPackSettings choice = packSettingsService.choice(pack.id());
         return new PackAnswer(
                 pack.id(),
                 pack.name().in(language),
@@ -130,8 +130,8 @@ public class PacksResource {
                 && own.installed().stream().noneMatch(pack -> pack.id().equals(id))) {
             throw RequestValidation.notFound();
         }
-        PackChoice known = packSettingsService.choice(id);
-        return ListResponse.of(packSettingsService.choose(new PackChoice(
+        BrandPackSettings known = packSettingsService.choice(id);
+        return ListResponse.of(packSettingsService.choose(new BrandPackSettings(
                 id,
                 request.enabled(),
                 request.settings().orElse(known.settings()),
@@ -147,7 +147,7 @@ public class PacksResource {
             summary = "Order a pack's report",
             description = "The job's file is CSV.")
     @APIResponseSchema(value = JobResponse.class, responseCode = "202")
-    public Response order(PackReportRequest request, @BeanParam AnswerLanguage language) {
+    public Response order(PackReportRequest request, @BeanParam ResponseLanguage language) {
         return switch (packReportService.order(request.report(), request.from(), request.to(), language.chosen())) {
             case PackReportService.Started started ->
                 Response.accepted(JobResponse.of(started.job()))
@@ -164,7 +164,7 @@ public class PacksResource {
             summary = "List what packs found in steps",
             description = "Newest first.")
     @APIResponseSchema(value = StoredFindingAnswer[].class, responseCode = "200")
-    public Response findings(@BeanParam PageParameters slice, @BeanParam AnswerLanguage language) {
+    public Response findings(@BeanParam PageParameters slice, @BeanParam ResponseLanguage language) {
         return slice.list(
                 PackFindingQueries.ROWS_MAX,
                 offset -> packFindingQueries

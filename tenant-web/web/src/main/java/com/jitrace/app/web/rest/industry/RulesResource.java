@@ -4,14 +4,14 @@ import com.jitrace.app.extension.editing.RuleSetDraftService;
 import com.jitrace.app.extension.editing.RuleSetPublicationService;
 import com.jitrace.app.extension.editing.RuleSetService;
 import com.jitrace.app.extension.editing.RuleWording;
-import com.jitrace.app.extension.ruleset.DryRunResult;
+import com.jitrace.app.extension.ruleset.RuleDryRunResult;
 import com.jitrace.app.extension.ruleset.RuleSetVersion;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -84,7 +84,7 @@ public class RulesResource {
 
     @GET
     @Operation(operationId = "readRuleSet", summary = "Read the versions and rules of the brand's own pack")
-    public RuleSetAnswer read(@BeanParam AnswerLanguage language) {
+    public RuleSetAnswer read(@BeanParam ResponseLanguage language) {
         RuleSetService.Overview overview = ruleSets.overview();
         RuleWording wording = new RuleWording(overview.edited(), Texts.in(language.chosen()));
         return new RuleSetAnswer(
@@ -97,19 +97,19 @@ public class RulesResource {
                 overview.draft().isPresent(),
                 overview.edited().rules().stream()
                         .map(rule -> {
-                            Optional<DryRunResult.RuleResult> result = overview.dryRun().stream()
+                            Optional<RuleDryRunResult.RuleResult> result = overview.dryRun().stream()
                                     .flatMap(run -> run.rules().stream())
                                     .filter(one -> one.rule().equals(rule.id()))
                                     .findFirst();
                             return new RuleAnswer(
                                     rule.id(),
                                     wording.sentence(rule),
-                                    result.map(DryRunResult.RuleResult::steps),
-                                    result.filter(one -> DryRunResult.countsStock(rule))
-                                            .map(DryRunResult.RuleResult::stock));
+                                    result.map(RuleDryRunResult.RuleResult::steps),
+                                    result.filter(one -> RuleDryRunResult.countsStock(rule))
+                                            .map(RuleDryRunResult.RuleResult::stock));
                         })
                         .toList(),
-                overview.dryRun().map(DryRunResult::steps));
+                overview.dryRun().map(RuleDryRunResult::steps));
     }
 
     @GET

@@ -7,9 +7,9 @@ import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -160,7 +160,7 @@ public class ChannelsResource {
     @GET
     @Path("cities")
     @Operation(operationId = "getChannelCities", summary = "Sum up checks by city")
-    public List<ChannelCityRow> cities(@BeanParam ChannelParameters asked, @BeanParam AnswerLanguage language) {
+    public List<ChannelCityRow> cities(@BeanParam ChannelParameters asked, @BeanParam ResponseLanguage language) {
         return channelViewService.cities(asked.filter()).stream()
                 .map(sum -> new ChannelCityRow(
                         AreaHierarchy.region(sum.place()),

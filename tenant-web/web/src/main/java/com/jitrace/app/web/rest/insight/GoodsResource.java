@@ -6,7 +6,7 @@ import com.jitrace.app.insight.stock.GoodsRow;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.ListPage;
-import com.jitrace.app.sync.readmodel.GoodsGroup;
+import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.enterprise.context.RequestScoped;
@@ -57,7 +57,7 @@ public class GoodsResource {
 
             boolean late) {
         static GoodsListRow of(GoodsRow row) {
-            GoodsGroup group = row.group();
+            GoodsSumKey group = row.group();
             return new GoodsListRow(
                     group.ref(),
                     group.custodian(),

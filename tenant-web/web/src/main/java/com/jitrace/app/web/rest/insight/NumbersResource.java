@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.insight;
 
-import com.jitrace.app.insight.numbers.OverviewQueries;
+import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
 import com.jitrace.app.insight.numbers.StockFigures;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.account.Allowed;
@@ -49,7 +49,7 @@ public class NumbersResource {
             long checks) {}
 
     @Inject
-    private OverviewQueries overviewQueries;
+    private GoodsOverviewQueries goodsOverviewQueries;
 
     @GET
     @Operation(operationId = "getNumbers", summary = "Sum up stock, sales and checks")
@@ -70,12 +70,12 @@ public class NumbersResource {
         if (period > DAYS_MAX) {
             throw RequestValidation.refuse("FIELD_FORM", "The parameter \"days\" must be at most " + DAYS_MAX + ".");
         }
-        OverviewQueries.Cut cut = new OverviewQueries.Cut(period, product, place.toUpperCase(Locale.ROOT));
+        GoodsOverviewQueries.Cut cut = new GoodsOverviewQueries.Cut(period, product, place.toUpperCase(Locale.ROOT));
         return switch (by) {
-            case "region" -> rows(overviewQueries.byRegion(cut), region -> region);
-            case "holder" -> rows(overviewQueries.byHolder(cut), party -> party);
-            case "day" -> rows(overviewQueries.byDay(cut), LocalDate::toString);
-            case "product" -> rows(overviewQueries.byProduct(cut), GoodsNameQueries.BatchProduct::id);
+            case "region" -> rows(goodsOverviewQueries.byRegion(cut), region -> region);
+            case "holder" -> rows(goodsOverviewQueries.byHolder(cut), party -> party);
+            case "day" -> rows(goodsOverviewQueries.byDay(cut), LocalDate::toString);
+            case "product" -> rows(goodsOverviewQueries.byProduct(cut), GoodsNameQueries.BatchProduct::id);
             default ->
                 throw RequestValidation.refuse(
                         "FIELD_FORM", "The parameter \"by\" must be region, holder, day or product.");

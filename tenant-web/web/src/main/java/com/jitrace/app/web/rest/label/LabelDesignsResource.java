@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.web.rest.ListResponse;
 import com.jitrace.app.web.rest.NoteResponse;
 import com.jitrace.app.web.rest.RequestValidation;
@@ -98,7 +98,7 @@ public class LabelDesignsResource {
 
             @Schema(description = "Warnings, in the answer to saving it")
             Optional<List<NoteResponse>> notes) {
-        static LabelDesignAnswer of(LabelDesignService.Saved saved, List<Sentence> warnings) {
+        static LabelDesignAnswer of(LabelDesignService.Saved saved, List<LocalisableMessage> warnings) {
             LabelDesign design = saved.design();
             return new LabelDesignAnswer(
                     saved.id(),

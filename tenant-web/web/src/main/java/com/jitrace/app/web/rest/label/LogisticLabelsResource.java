@@ -9,9 +9,9 @@ import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.pdf.PdfTimeoutException;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -95,7 +95,7 @@ public class LogisticLabelsResource {
             @Parameter(description = UNIT) @QueryParam("unit") @DefaultValue("") String unit,
             @Parameter(description = BATCH) @QueryParam("batch") @DefaultValue("") String batch,
             @Parameter(description = "pdf or csv") @QueryParam("format") @DefaultValue("pdf") String format,
-            @BeanParam AnswerLanguage language) {
+            @BeanParam ResponseLanguage language) {
         Texts texts = Texts.in(language.chosen());
         if (logisticLabelService.count(cases(unit, batch)) > LogisticLabelService.LISTED_CASES_MAX) {
             throw RequestValidation.refuse(

@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.label;
 import com.jitrace.app.goods.label.LabelFormat;
 import com.jitrace.app.goods.printing.PrintOrder;
 import com.jitrace.app.goods.printing.PrintOrderViewService;
-import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ItemSet;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -77,7 +77,7 @@ public record PrintOrderResponse(
                                 balance.map(one -> ranges(one.inUse())))));
     }
 
-    private static List<String> ranges(Pieces items) {
+    private static List<String> ranges(ItemSet items) {
         return items.stretches().stream()
                 .map(one -> one.ref() + "/" + one.span().first()
                         + (one.count() > 1 ? "-" + one.span().last() : ""))

@@ -22,7 +22,7 @@ import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.security.Problem;
-import com.jitrace.app.web.security.RestProblems;
+import com.jitrace.app.web.security.RestExceptionMapper;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -187,7 +187,7 @@ public class PrintOrdersResource {
         // JAX-RS calls this method for HEAD too, which must not use up the download
         return request.getMethod().equals(HttpMethod.GET)
                 ? answer(printHandoverService.download(id), FileDownloads::stream)
-                : RestProblems.response(Problem.of(405));
+                : RestExceptionMapper.response(Problem.of(405));
     }
 
     @POST

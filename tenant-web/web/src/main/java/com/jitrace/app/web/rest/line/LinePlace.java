@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.line;
 
+import com.jitrace.app.goods.recording.ImportPlaceOption;
 import com.jitrace.app.goods.recording.LastPlaceService;
-import com.jitrace.app.goods.recording.PlaceOption;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.web.rest.PlaceFields;
 import jakarta.ws.rs.QueryParam;
@@ -30,6 +30,6 @@ public class LinePlace implements PlaceFields {
     }
 
     public ImportOptions options(LastPlaceService lastPlaceService) {
-        return PlaceOption.of(where().or(lastPlaceService::ofOwnSiteForAnyBrand));
+        return ImportPlaceOption.of(where().or(lastPlaceService::ofOwnSiteForAnyBrand));
     }
 }

@@ -6,12 +6,12 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.DirectImportService;
-import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.NoteResponse;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
@@ -63,11 +63,11 @@ public class PackingFilesResource {
     public Response take(
             @BeanParam LinePlace place,
             @BeanParam ColumnParameters columns,
-            @BeanParam AnswerLanguage language,
+            @BeanParam ResponseLanguage language,
             byte[] file) {
         DirectImportService.Imported imported =
                 directImportService.take(columns.in(LineImporter.KIND, place.options(lastPlaceService)), file, 0);
-        FileCheck check = imported.check();
+        ImportFileCheck check = imported.check();
         return imported.job()
                 .map(job -> RestResponses.started(
                         new PackingFileAnswer(

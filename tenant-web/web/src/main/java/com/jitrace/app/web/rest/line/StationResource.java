@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.line;
 
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.packing.PackingStation;
 import com.jitrace.app.goods.packing.ScanPackingService;
 import com.jitrace.app.goods.recording.LastPlaceService;
@@ -10,9 +10,9 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.PlaceFields;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -83,7 +83,7 @@ public class StationResource {
     @GET
     @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "getPackingStation", summary = "Get the open case and pallet")
-    public StationAnswer read(@BeanParam AnswerLanguage language) {
+    public StationAnswer read(@BeanParam ResponseLanguage language) {
         PackingStation station = scanPackingService.station().orElseThrow(RequestValidation::notFound);
         return new StationAnswer(
                 station.awaits(),
@@ -100,7 +100,7 @@ public class StationResource {
     @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "startPacking", summary = "Start packing by scans")
     @APIResponseSchema(value = StationAnswer.class, responseCode = "200")
-    public Response start(StationRequest request, @BeanParam AnswerLanguage language) {
+    public Response start(StationRequest request, @BeanParam ResponseLanguage language) {
         return answer(
                 scanPackingService.start(new PackingStation.Setup(
                         request.itemsPerCase(),
@@ -117,7 +117,7 @@ public class StationResource {
     @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "scanForPacking", summary = "Scan an item or a label")
     @APIResponseSchema(value = StationAnswer.class, responseCode = "200")
-    public Response scan(StationScan request, @BeanParam AnswerLanguage language) {
+    public Response scan(StationScan request, @BeanParam ResponseLanguage language) {
         return answer(scanPackingService.scan(request.code()), language);
     }
 
@@ -126,7 +126,7 @@ public class StationResource {
     @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "closePackingUnit", summary = "Close a case or pallet early")
     @APIResponseSchema(value = StationAnswer.class, responseCode = "200")
-    public Response close(@BeanParam AnswerLanguage language) {
+    public Response close(@BeanParam ResponseLanguage language) {
         return answer(scanPackingService.close(), language);
     }
 
@@ -135,7 +135,7 @@ public class StationResource {
     @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "undoPackingScan", summary = "Take back the last scan")
     @APIResponseSchema(value = StationAnswer.class, responseCode = "200")
-    public Response undo(@BeanParam AnswerLanguage language) {
+    public Response undo(@BeanParam ResponseLanguage language) {
         return answer(scanPackingService.undo(), language);
     }
 
@@ -146,7 +146,7 @@ public class StationResource {
         scanPackingService.finish();
     }
 
-    private Response answer(List<Refusal> refusals, AnswerLanguage language) {
+    private Response answer(List<MovementRefusal> refusals, ResponseLanguage language) {
         return refusals.isEmpty()
                 ? Response.ok(read(language)).build()
                 : RestResponses.recorded(new RecordingResult.NotRecorded(refusals), language.chosen(), Map.of());

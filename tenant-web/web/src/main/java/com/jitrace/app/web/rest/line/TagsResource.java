@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.line;
 
 import com.jitrace.app.goods.nfc.NfcTagService;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -101,7 +101,7 @@ public class TagsResource {
             """)
     @APIResponseSchema(value = TagFileAsked.class, responseCode = "202")
     public Response ask(TagFileRequest request) {
-        return switch (nfcTagService.ask(new Selection.Range(request.batch(), request.first(), request.last()))) {
+        return switch (nfcTagService.ask(new GoodsSelection.Range(request.batch(), request.first(), request.last()))) {
             case NfcTagService.Asked asked ->
                 Response.accepted(new TagFileAsked(asked.approval()))
                         .location(URI.create("/api/v1/approvals/" + asked.approval()))

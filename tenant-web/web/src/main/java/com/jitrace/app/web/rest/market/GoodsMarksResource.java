@@ -1,15 +1,15 @@
 package com.jitrace.app.web.rest.market;
 
-import com.jitrace.app.goods.mark.GoodsMark;
+import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.goods.mark.GoodsMarkService;
-import com.jitrace.app.goods.mark.GoodsName;
+import com.jitrace.app.goods.mark.MarkTargetInput;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.rest.cases.CaseCalls;
+import com.jitrace.app.web.rest.cases.CaseRequestParsing;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -39,7 +39,7 @@ public class GoodsMarksResource {
     private static final int ROWS_MAX = 200;
 
     public record GoodsMarkRequest(
-            @Schema(implementation = GoodsMark.class) String mark,
+            @Schema(implementation = GoodsMarkKind.class) String mark,
 
             @Schema(description = "CODES if it is left out, DESPATCH, BATCH or PRODUCT")
             Optional<String> by,
@@ -63,7 +63,7 @@ public class GoodsMarksResource {
 
     public record GoodsMarkAnswer(
             long id,
-            GoodsMark mark,
+            GoodsMarkKind mark,
             String title,
             String words,
             String who,
@@ -110,12 +110,13 @@ public class GoodsMarksResource {
             """))
     @APIResponseSchema(value = GoodsMarkOutcome.class, responseCode = "200")
     public Response mark(GoodsMarkRequest request) {
-        GoodsName goods = new GoodsName(
-                CaseCalls.constant(GoodsName.Kind.class, "by", request.by().orElse("CODES")),
+        MarkTargetInput goods = new MarkTargetInput(
+                CaseRequestParsing.constant(
+                        MarkTargetInput.Kind.class, "by", request.by().orElse("CODES")),
                 String.join("\n", request.goods()));
         return switch (goodsMarkService.mark(
                 goods,
-                CaseCalls.constant(GoodsMark.class, "mark", request.mark()),
+                CaseRequestParsing.constant(GoodsMarkKind.class, "mark", request.mark()),
                 request.words().orElse(""))) {
             case GoodsMarkService.Marked marked ->
                 Response.ok(new GoodsMarkOutcome(marked.id(), marked.items(), marked.sold()))
@@ -135,7 +136,7 @@ public class GoodsMarksResource {
     @Operation(operationId = "liftGoodsMark", summary = "Lift a mark from all its goods")
     @APIResponse(responseCode = "204", description = "Lifted")
     public Response lift(@PathParam("id") String id) {
-        if (!goodsMarkService.lift(CaseCalls.id(id))) {
+        if (!goodsMarkService.lift(CaseRequestParsing.id(id))) {
             throw RequestValidation.notFound();
         }
         return Response.noContent().build();

@@ -1,14 +1,14 @@
 package com.jitrace.app.web.rest.market;
 
+import com.jitrace.app.channel.inspection.InspectedItem;
 import com.jitrace.app.channel.inspection.SellerInspectionService;
 import com.jitrace.app.channel.inspection.SellerVisit;
-import com.jitrace.app.channel.inspection.ShelfItem;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.PlaceFields;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -72,9 +72,9 @@ public class VisitsResource {
             operationId = "lookUpShelfItem",
             summary = "Look up a code that a seller offers",
             description = "It stores nothing and counts no check.")
-    public ShelfAnswer lookUp(ShelfScan scan, @BeanParam AnswerLanguage language) {
+    public ShelfAnswer lookUp(ShelfScan scan, @BeanParam ResponseLanguage language) {
         Texts text = Texts.in(language.chosen());
-        ShelfItem item = sellerInspectionService.lookUp(
+        InspectedItem item = sellerInspectionService.lookUp(
                 scan.code(),
                 scan.where().map(PlaceInput::region).orElse(""),
                 scan.where().map(PlaceInput::city).orElse(""));

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.rest.movement;
 
-import com.jitrace.app.goods.delivery.DeliveryDecision;
+import com.jitrace.app.goods.delivery.DamagedOrMissingPieces;
+import com.jitrace.app.goods.delivery.DeliveryDiscrepancyDecision;
 import com.jitrace.app.goods.delivery.DeliverySettlementService;
-import com.jitrace.app.goods.delivery.DeliveryState;
-import com.jitrace.app.goods.delivery.ReportedPieces;
+import com.jitrace.app.goods.delivery.ReportedPieceState;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -46,7 +46,7 @@ public class DeliveryReportsResource {
             int last,
             int count,
             String unit,
-            DeliveryState state,
+            ReportedPieceState state,
             boolean open,
             boolean askedBack,
 
@@ -54,10 +54,10 @@ public class DeliveryReportsResource {
             boolean recording,
 
             @Schema(description = "What the caller can decide now")
-            List<DeliveryDecision> decisions,
+            List<DeliveryDiscrepancyDecision> decisions,
 
             @Schema(description = "Milliseconds since 1970") long time) {
-        static DeliveryReport of(ReportedPieces line) {
+        static DeliveryReport of(DamagedOrMissingPieces line) {
             return new DeliveryReport(
                     line.report(),
                     line.kind(),
@@ -87,7 +87,7 @@ public class DeliveryReportsResource {
             Optional<String> city)
             implements PlaceFields {}
 
-    public record SettlementAnswer(DeliveryDecision done, int items, List<Long> submissions) {}
+    public record SettlementAnswer(DeliveryDiscrepancyDecision done, int items, List<Long> submissions) {}
 
     @Inject
     private DeliverySettlementService deliverySettlementService;
@@ -110,11 +110,11 @@ public class DeliveryReportsResource {
     @APIResponseSchema(value = SettlementAnswer.class, responseCode = "200")
     public Response decide(SettlementRequest request) {
         String named = request.decision().toUpperCase(Locale.ROOT);
-        DeliveryDecision decision = Arrays.stream(DeliveryDecision.values())
+        DeliveryDiscrepancyDecision decision = Arrays.stream(DeliveryDiscrepancyDecision.values())
                 .filter(one -> one.name().equals(named))
                 .findFirst()
                 .orElseThrow(() -> RequestValidation.wrongForm(
-                        "decision", "one of " + Arrays.toString(DeliveryDecision.values())));
+                        "decision", "one of " + Arrays.toString(DeliveryDiscrepancyDecision.values())));
         return switch (deliverySettlementService.settle(request.report(), decision, request.where())) {
             case DeliverySettlementService.Settled settled ->
                 Response.ok(new SettlementAnswer(settled.done(), settled.items(), settled.outboxIds()))

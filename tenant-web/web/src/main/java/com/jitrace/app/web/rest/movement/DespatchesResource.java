@@ -7,9 +7,9 @@ import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -78,7 +78,7 @@ public class DespatchesResource {
     @Operation(operationId = "announceDespatch", summary = "Announce a despatch or replace its lines")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     @APIResponseSchema(value = AnnouncedDespatch.class, responseCode = "200")
-    public Response announce(AnnouncementRequest request, @BeanParam AnswerLanguage language) {
+    public Response announce(AnnouncementRequest request, @BeanParam ResponseLanguage language) {
         return switch (despatchAnnouncementService.announce(
                 request.to(), request.advice().read())) {
             case DespatchAnnouncementService.Announced announced ->

@@ -1,10 +1,10 @@
 package com.jitrace.app.web.rest.movement;
 
 import com.jitrace.app.goods.fileimport.MovementImporter;
-import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.NoteResponse;
@@ -45,8 +45,8 @@ public record ImportDryRun(
             String suggestion) {}
 
     static ImportDryRun of(ImportResult.Preview preview) {
-        FileCheck check = preview.check();
-        FieldFile file = check.file();
+        ImportFileCheck check = preview.check();
+        MappedTable file = check.file();
         List<FieldFault> all = check.faults();
         List<ImportFault> faults = all.stream()
                 .limit(RestResponses.FAULTS_MAX)

@@ -7,9 +7,9 @@ import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.text.DateTimeInput;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.text.WrittenTime;
 import com.jitrace.app.web.rest.ArchiveParameter;
 import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.FindingResponse;
@@ -104,7 +104,7 @@ public class ImportsResource {
             @BeanParam ArchiveParameter archive,
             @BeanParam ColumnParameters columns,
             byte[] file) {
-        ZoneId known = WrittenTime.zone(zone == null ? "" : zone)
+        ZoneId known = DateTimeInput.zone(zone == null ? "" : zone)
                 .orElseThrow(() -> RequestValidation.refuse(
                         "FIELD_FORM", Texts.in(Language.ENGLISH).say("table.zone-unknown")));
         ImportResult outcome = movementImportService.read(

@@ -1,23 +1,23 @@
 package com.jitrace.app.web.rest.movement;
 
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotForm;
 import com.jitrace.app.goods.lot.LotImporter;
 import com.jitrace.app.goods.lot.LotService;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.NameLot;
+import com.jitrace.app.goods.movement.command.NameLotCommand;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.GoodsFields;
 import com.jitrace.app.web.rest.ListResponse;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
@@ -61,7 +61,7 @@ public class LotsResource {
             long unsold,
             @Schema(description = "By pack.attribute") Optional<Map<String, String>> attributes) {
         static LotAnswer of(LotService.LotRow row) {
-            LotDays days = row.days();
+            LotDates days = row.days();
             return new LotAnswer(
                     row.id(),
                     row.productId(),
@@ -157,8 +157,10 @@ public class LotsResource {
     @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "assignLot", summary = "Name the lot of released items")
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
-    public Response assign(LotAssignment request, @BeanParam AnswerLanguage language) {
+    public Response assign(LotAssignment request, @BeanParam ResponseLanguage language) {
         return movementResponses.of(
-                movementService.record(new NameLot(request.selection(), request.lot())), request.codes(), language);
+                movementService.record(new NameLotCommand(request.selection(), request.lot())),
+                request.codes(),
+                language);
     }
 }

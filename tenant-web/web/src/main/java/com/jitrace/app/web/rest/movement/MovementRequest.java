@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest.movement;
 
 import com.jitrace.app.web.rest.GoodsFields;
-import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.PlaceFields;
+import com.jitrace.app.web.rest.RequestWithAlternatives;
 import jakarta.json.JsonValue;
 import java.util.HashSet;
 import java.util.List;
@@ -13,7 +13,7 @@ import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** The bodies of movements. Each names its goods and its place. */
-public sealed interface MovementRequest extends GoodsFields, PlaceFields, HasAlternatives {
+public sealed interface MovementRequest extends GoodsFields, PlaceFields, RequestWithAlternatives {
     record ReleaseRequest(
             Optional<List<String>> codes,
             Optional<String> unit,

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.rest.movement;
 
 import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.RefusedCodeService;
-import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.web.rest.AnswerLanguage;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -22,12 +22,12 @@ class MovementResponses {
         this.refusedCodeService = refusedCodeService;
     }
 
-    Response of(RecordingResult outcome, Optional<List<String>> codes, AnswerLanguage language) {
+    Response of(RecordingResult outcome, Optional<List<String>> codes, ResponseLanguage language) {
         return RestResponses.recorded(
                 outcome,
                 language.chosen(),
                 outcome instanceof RecordingResult.NotRecorded refused && codes.isPresent()
-                        ? refusedCodeService.among(new Selection.Codes(codes.get()), refused.refusals())
+                        ? refusedCodeService.among(new GoodsSelection.Codes(codes.get()), refused.refusals())
                         : Map.of());
     }
 }

@@ -10,17 +10,17 @@ import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.movement.command.TransferGoods;
 import com.jitrace.app.goods.movement.command.UnpackGoods;
-import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.LastPlaceService;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.PlaceFields;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.rest.movement.MovementRequest.PackingRequest;
@@ -93,7 +93,7 @@ public class MovementsResource {
             {"batch": "7F3KQ", "first": 0, "last": 99, "lot": "L-224"}
             """))
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
-    public Response release(ReleaseRequest request, @BeanParam AnswerLanguage language) {
+    public Response release(ReleaseRequest request, @BeanParam ResponseLanguage language) {
         movementService.requireRightToRelease();
         return movementResponses.of(
                 movementService.record(
@@ -112,7 +112,7 @@ public class MovementsResource {
             "despatch": "80012345", "lines": [{"gtin": "09506000134352", "lot": "L-224", "quantity": 24}]}}
             """))
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
-    public Response ship(ShipmentRequest request, @BeanParam AnswerLanguage language) {
+    public Response ship(ShipmentRequest request, @BeanParam ResponseLanguage language) {
         return movementResponses.of(
                 movementService.record(
                         new ShipGoods(request.selection(), request.to(), where(request))
@@ -138,10 +138,10 @@ public class MovementsResource {
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response sell(
             SaleRequest request,
-            @BeanParam AnswerLanguage language,
+            @BeanParam ResponseLanguage language,
             @Context HttpServletRequest http,
             @Context UriInfo address) {
-        Selection goods = request.selection();
+        GoodsSelection goods = request.selection();
         PlaceInput where = where(request, request.site())
                 .orElseThrow(() -> RequestValidation.refuse("PLACE", "A sale needs \"region\", for example DE-HH."));
         long now = clock.millis();
@@ -161,8 +161,8 @@ public class MovementsResource {
     @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "transferGoods", summary = "Move goods to another own site")
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
-    public Response transfer(MovementRequest.TransferRequest request, @BeanParam AnswerLanguage language) {
-        Selection goods = request.selection();
+    public Response transfer(MovementRequest.TransferRequest request, @BeanParam ResponseLanguage language) {
+        GoodsSelection goods = request.selection();
         PlaceInput to = where(request, request.site())
                 .orElseThrow(() -> RequestValidation.refuse("PLACE", "A transfer needs \"site\" or \"region\"."));
         return movementResponses.of(movementService.record(new TransferGoods(goods, to)), request.codes(), language);
@@ -176,7 +176,7 @@ public class MovementsResource {
             {"codes": ["7F3KQXSJM1BPHGQSPCDN"], "region": "DE-HH"}
             """))
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
-    public Response takeBack(ReturnRequest request, @BeanParam AnswerLanguage language) {
+    public Response takeBack(ReturnRequest request, @BeanParam ResponseLanguage language) {
         return movementResponses.of(
                 movementService.record(new ReturnGoods(request.selection(), where(request)), request.packValues()),
                 request.codes(),
@@ -191,7 +191,7 @@ public class MovementsResource {
             {"batch": "7F3KQ", "first": 0, "last": 23, "sscc": "340123450000000017"}
             """))
     @APIResponseSchema(value = PackingAnswer.class, responseCode = "202")
-    public Response pack(PackingRequest request, @BeanParam AnswerLanguage language) {
+    public Response pack(PackingRequest request, @BeanParam ResponseLanguage language) {
         return packed(
                 movementService.record(
                         new PackGoods(request.selection(), request.into(), request.sscc(), where(request))),
@@ -204,7 +204,7 @@ public class MovementsResource {
     @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "unpackGoods", summary = "Take goods out of a case or pallet")
     @APIResponseSchema(value = PackingAnswer.class, responseCode = "202")
-    public Response unpack(UnpackingRequest request, @BeanParam AnswerLanguage language) {
+    public Response unpack(UnpackingRequest request, @BeanParam ResponseLanguage language) {
         return packed(
                 movementService.record(new UnpackGoods(request.selection(), request.from(), where(request))),
                 request,
@@ -216,11 +216,11 @@ public class MovementsResource {
     @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "correctRecord", summary = "Take back a recorded movement")
     @APIResponseSchema(value = CorrectionResponse.class, responseCode = "202")
-    public Response correct(CorrectionRequest request, @BeanParam AnswerLanguage language) {
+    public Response correct(CorrectionRequest request, @BeanParam ResponseLanguage language) {
         RecordingResult outcome = movementService.record(new CorrectRecord(request.submission(), where(request)));
         if (outcome instanceof RecordingResult.Waiting waiting) {
             List<String> leftOut =
-                    waiting.leftOut().stream().map(NamedGoods::toString).toList();
+                    waiting.leftOut().stream().map(ItemRangeOrUnit::toString).toList();
             return RestResponses.accepted(
                     new CorrectionResponse(waiting.outboxIds(), waiting.items(), leftOut),
                     waiting.outboxIds().getFirst());
@@ -241,7 +241,7 @@ public class MovementsResource {
                 .or(() -> where(request));
     }
 
-    private Response packed(RecordingResult outcome, MovementRequest request, AnswerLanguage language) {
+    private Response packed(RecordingResult outcome, MovementRequest request, ResponseLanguage language) {
         if (outcome instanceof RecordingResult.Waiting waiting) {
             long submission = waiting.outboxIds().getFirst();
             return RestResponses.accepted(

@@ -2,18 +2,18 @@ package com.jitrace.app.web.rest.movement;
 
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
-import com.jitrace.app.goods.movement.command.ForPartner;
 import com.jitrace.app.goods.movement.command.MovementCommand;
 import com.jitrace.app.goods.movement.command.ReceiveGoods;
 import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.command.StepForPartner;
 import com.jitrace.app.goods.recording.LastPlaceService;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.rest.movement.MovementRequest.PartnerSaleRequest;
 import com.jitrace.app.web.rest.movement.MovementRequest.ReturnRequest;
@@ -67,7 +67,7 @@ public class PartnerMovementsResource {
             old number. It stays in the pallet's list as an empty case.\
             """)
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
-    public Response takeBack(ReturnRequest request, @BeanParam AnswerLanguage language) {
+    public Response takeBack(ReturnRequest request, @BeanParam ResponseLanguage language) {
         return record(
                 new ReceiveGoods(request.selection(), request.where().or(lastPlaceService::ofOwnSite)),
                 request,
@@ -80,7 +80,7 @@ public class PartnerMovementsResource {
     @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "transferFromPartner", summary = "Hand such a partner's goods on to another")
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
-    public Response transfer(ShipmentRequest request, @BeanParam AnswerLanguage language) {
+    public Response transfer(ShipmentRequest request, @BeanParam ResponseLanguage language) {
         ShipGoods shipment = new ShipGoods(request.selection(), request.to(), request.where())
                 .with(request.advice().map(AdviceFields::read).orElse(DespatchAdvice.NONE));
         return record(shipment, request, request.packValues(), language);
@@ -91,7 +91,7 @@ public class PartnerMovementsResource {
     @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "reportPartnerSale", summary = "Record a sale that such a partner has reported")
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
-    public Response sell(PartnerSaleRequest request, @BeanParam AnswerLanguage language) {
+    public Response sell(PartnerSaleRequest request, @BeanParam ResponseLanguage language) {
         PlaceInput where = request.where()
                 .orElseThrow(() -> RequestValidation.refuse("PLACE", "A sale needs \"region\", for example DE-HH."));
         Optional<Long> at = request.at().map(time -> RequestValidation.time(time, "at", clock.millis()));
@@ -99,7 +99,8 @@ public class PartnerMovementsResource {
     }
 
     private Response record(
-            MovementCommand step, MovementRequest request, Map<String, String> values, AnswerLanguage language) {
-        return movementResponses.of(movementService.record(new ForPartner(step), values), request.codes(), language);
+            MovementCommand step, MovementRequest request, Map<String, String> values, ResponseLanguage language) {
+        return movementResponses.of(
+                movementService.record(new StepForPartner(step), values), request.codes(), language);
     }
 }

@@ -9,9 +9,9 @@ import com.jitrace.app.goods.recording.LastPlaceService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.FindingResponse;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.movement.MovementRequest.ReceiptRequest;
 import com.jitrace.app.web.security.operation.NeedsScope;
@@ -92,7 +92,7 @@ public class ReceiptsResource {
             responseCode = "200",
             description = "Pieces were only reported, and nothing is sent to the chain",
             content = @Content(schema = @Schema(implementation = ReceiptAnswer.class)))
-    public Response receive(ReceiptRequest request, @BeanParam AnswerLanguage language) {
+    public Response receive(ReceiptRequest request, @BeanParam ResponseLanguage language) {
         if (request.count().isEmpty()) {
             return switch (movementService.record(
                     new ReceiveGoods(request.selection(), request.where().or(lastPlaceService::ofOwnSite)),

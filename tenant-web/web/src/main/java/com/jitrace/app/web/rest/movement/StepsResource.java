@@ -8,8 +8,8 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.FieldResponse;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -65,7 +65,7 @@ public class StepsResource {
 
     @GET
     @Operation(operationId = "listPackSteps", summary = "List the steps and fields of packs")
-    public List<OfferedStepAnswer> all(@BeanParam AnswerLanguage language) {
+    public List<OfferedStepAnswer> all(@BeanParam ResponseLanguage language) {
         return OfferedStepAnswer.all(packStepService, language.chosen());
     }
 
@@ -80,7 +80,7 @@ public class StepsResource {
             {"codes": ["7F3KQXSJM1BPHGQSPCDN"], "step": "food.measure", "attributes": {"food.temperature": "4.5"}}
             """))
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
-    public Response record(MovementRequest.BusinessStepRequest request, @BeanParam AnswerLanguage language) {
+    public Response record(MovementRequest.BusinessStepRequest request, @BeanParam ResponseLanguage language) {
         return movementResponses.of(
                 movementService.record(
                         new RecordStep(

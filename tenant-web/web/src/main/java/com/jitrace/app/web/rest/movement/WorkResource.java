@@ -4,9 +4,9 @@ import com.jitrace.app.extension.PackStepService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.partner.PartnerLookup;
-import com.jitrace.app.web.rest.AnswerLanguage;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.RequestScoped;
@@ -68,12 +68,12 @@ public class WorkResource {
     @GET
     @Operation(operationId = "getWorkplace", summary = "Get the caller, and to whom it can ship")
     public Workplace read(
-            @BeanParam AnswerLanguage language,
+            @BeanParam ResponseLanguage language,
             @Parameter(description = "The receiversVersion that the caller has; while it holds, receivers is empty")
                     @QueryParam("known")
                     @DefaultValue("")
                     String known) {
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         Optional<Boolean> ofBrand =
                 Optional.of(true).filter(any -> who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER));
         List<Receiver> receivers = partnerLookup.addressees(who.organisation()).stream()

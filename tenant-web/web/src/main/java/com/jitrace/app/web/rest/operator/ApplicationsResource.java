@@ -8,13 +8,13 @@ import com.jitrace.app.governance.BrandApplicationService;
 import com.jitrace.app.governance.BrandRequest;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.MailFields;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RequestWithAlternatives;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.Problem;
-import com.jitrace.app.web.security.RestProblems;
+import com.jitrace.app.web.security.RestExceptionMapper;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
 import jakarta.enterprise.context.RequestScoped;
@@ -68,7 +68,7 @@ public class ApplicationsResource {
 
             Optional<String> mail,
             Optional<String> language)
-            implements MailFields, HasAlternatives {
+            implements MailFields, RequestWithAlternatives {
         @Override
         public Set<String> unused(Set<String> sent) {
             return sent.contains("mail") ? Set.of() : Set.of("language");
@@ -173,7 +173,7 @@ public class ApplicationsResource {
     public Response apply(ApplicationRequest request) {
         long wait = rateLimits.apply(ClientAddress.of(http));
         if (wait > 0) {
-            throw new WebApplicationException(RestProblems.response(new Problem(
+            throw new WebApplicationException(RestExceptionMapper.response(new Problem(
                     TOO_MANY, "TOO_MANY", "Too many applications", "Wait " + wait + " seconds, then try again.")));
         }
         BrandApplicationService.Outcome outcome = brandApplicationService.apply(

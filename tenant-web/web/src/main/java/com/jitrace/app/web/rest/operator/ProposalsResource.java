@@ -3,10 +3,10 @@ package com.jitrace.app.web.rest.operator;
 import com.jitrace.app.governance.ProposalService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RequestWithAlternatives;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.rest.SentFields;
+import com.jitrace.app.web.rest.SentRequestFields;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -38,7 +38,7 @@ public class ProposalsResource {
 
             @Schema(description = "The signatures that were made offline")
             Optional<List<String>> signatures)
-            implements HasAlternatives {
+            implements RequestWithAlternatives {
         @Override
         public Set<String> unused(Set<String> sent) {
             return sent.contains("signatures") ? Set.of() : Set.of("operator");
@@ -73,7 +73,8 @@ public class ProposalsResource {
     @APIResponseSchema(value = ProposalResponse.class, responseCode = "202")
     public Response approve(@PathParam("id") String id, ProposalSignatures request) {
         // a client whose offline signatures came out as null did not ask for the server's key
-        if (request.signatures().isEmpty() && !SentFields.of(http).nulls().contains("signatures")) {
+        if (request.signatures().isEmpty()
+                && !SentRequestFields.of(http).nulls().contains("signatures")) {
             return answer(proposalService.approve(id));
         }
         return answer(proposalService.approveOffline(

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.part;
 
-import com.jitrace.app.supply.registration.RecordProblem;
+import com.jitrace.app.supply.registration.PartRecordProblem;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.text.Language;
@@ -20,7 +20,7 @@ public record PartRecordFault(
         String subject,
 
         String value,
-        RecordProblem code,
+        PartRecordProblem code,
         String expected,
 
         @Schema(description = "A sentence that says what to do")
@@ -35,8 +35,8 @@ public record PartRecordFault(
                         fault.line(),
                         fault.field(),
                         fault.value(),
-                        RecordProblem.of(fault),
-                        RecordProblem.of(fault) == RecordProblem.CODE_TWICE
+                        PartRecordProblem.of(fault),
+                        PartRecordProblem.of(fault) == PartRecordProblem.CODE_TWICE
                                 ? String.valueOf(table.row(Integer.parseInt(fault.suggestion())))
                                 : fault.suggestion(),
                         fault.why().in(Texts.in(Language.ENGLISH))))

@@ -2,9 +2,9 @@ package com.jitrace.app.web.rest.part;
 
 import com.jitrace.app.supply.registration.PartRegistrationService;
 import com.jitrace.app.supply.specification.MeasuredValues;
-import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.PlaceFields;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RequestWithAlternatives;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,7 @@ public record PartRecordRequest(
 
         Optional<String> region,
         Optional<String> city)
-        implements PlaceFields, HasAlternatives {
+        implements PlaceFields, RequestWithAlternatives {
 
     @Override
     public Set<String> unused(Set<String> sent) {

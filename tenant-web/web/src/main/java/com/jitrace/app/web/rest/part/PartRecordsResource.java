@@ -1,11 +1,11 @@
 package com.jitrace.app.web.rest.part;
 
-import com.jitrace.app.goods.recording.PlaceOption;
+import com.jitrace.app.goods.recording.ImportPlaceOption;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.FileImportService;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.organisation.importing.StagedFile;
@@ -13,14 +13,14 @@ import com.jitrace.app.supply.part.PartRecordViewService;
 import com.jitrace.app.supply.registration.PartRegistrationService;
 import com.jitrace.app.supply.registration.RecordImporter;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.web.rest.ArchiveParameter;
 import com.jitrace.app.web.rest.ColumnParameters;
-import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.NoteResponse;
 import com.jitrace.app.web.rest.PlaceFields;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RequestWithAlternatives;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
@@ -76,7 +76,7 @@ public class PartRecordsResource {
             @Schema(description = "The first 1,000") List<PartRecordFault> faults,
             List<NoteResponse> notes) {
         static PartImportDryRun of(ImportResult.Preview preview) {
-            FileCheck check = preview.check();
+            ImportFileCheck check = preview.check();
             return new PartImportDryRun(
                     preview.file().id(),
                     check.fact(RecordImporter.PRODUCT),
@@ -101,7 +101,7 @@ public class PartRecordsResource {
 
             Optional<String> region,
             Optional<String> city)
-            implements PlaceFields, HasAlternatives {
+            implements PlaceFields, RequestWithAlternatives {
         @Override
         public Set<String> unused(Set<String> sent) {
             return sent.contains("region") ? Set.of() : Set.of("city");
@@ -141,7 +141,7 @@ public class PartRecordsResource {
                                 List.of(registered.submission()),
                                 registered.subject(),
                                 registered.commitment(),
-                                PartRecordFault.of(registered.deviations(), FieldFile.EMPTY.table())),
+                                PartRecordFault.of(registered.deviations(), MappedTable.EMPTY.table())),
                         registered.submission());
             case PartRegistrationService.NotRegistered not ->
                 RestResponses.refused(
@@ -193,7 +193,7 @@ public class PartRecordsResource {
             String id = fileImportService.upload(
                     RecordImporter.KIND, file, archive.in(ImportOptions.NONE), columns.choices());
             return answer(
-                    fileImportService.look(id, FileCheck.Window.NONE),
+                    fileImportService.look(id, ImportFileCheck.Window.NONE),
                     Response.created(URI.create("/api/v1/partrecords/imports/" + id)));
         } catch (UnreadableTableException e) {
             return unreadable(e.fault());
@@ -212,7 +212,7 @@ public class PartRecordsResource {
             description = "A job writes the records",
             content = @Content(schema = @Schema(implementation = PartImportReceipt.class)))
     public Response look(@PathParam("id") String id) {
-        return answer(fileImportService.look(ofParts(id), FileCheck.Window.NONE), Response.ok());
+        return answer(fileImportService.look(ofParts(id), ImportFileCheck.Window.NONE), Response.ok());
     }
 
     @POST
@@ -225,7 +225,7 @@ public class PartRecordsResource {
             description = "A job writes the records",
             content = @Content(schema = @Schema(implementation = PartImportReceipt.class)))
     public Response commit(@PathParam("id") String id, PartImportCommit request) {
-        ImportOptions options = PlaceOption.of(request.where())
+        ImportOptions options = ImportPlaceOption.of(request.where())
                 .with(ImportOptions.LEAVE_OUT, request.leaveOut().orElse(false))
                 .with(RecordImporter.WITH_DEVIATIONS, request.withDeviations().orElse(false));
         return answer(fileImportService.commit(ofParts(id), options, 0), Response.ok());

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest.part;
 
-import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.app.supply.specification.NominalValue;
 import com.jitrace.app.supply.specification.Specification;
+import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ public record PartSpecification(
             Optional<String> lower,
             Optional<String> upper,
             Optional<String> words) {
-        static PartCharacteristic of(Characteristic one) {
+        static PartCharacteristic of(SpecificationCharacteristic one) {
             return switch (one.target()) {
                 case NominalValue.Number number ->
                     new PartCharacteristic(

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.rest.part;
 
 import com.jitrace.app.supply.part.TracingMode;
-import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.app.supply.specification.NominalValue;
 import com.jitrace.app.supply.specification.Specification;
+import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import com.jitrace.app.web.rest.RequestValidation;
 import java.math.BigDecimal;
 import java.util.List;
@@ -44,14 +44,15 @@ public record SpecificationRequest(
             @Schema(description = "Whether its value is sealed for third parties; false if left out")
             Optional<Boolean> confidential) {
 
-        private Characteristic characteristic() {
+        private SpecificationCharacteristic characteristic() {
             NominalValue target = nominal.isPresent()
                     ? new NominalValue.Number(
                             decimal(nominal.get()),
                             lower.map(SpecificationRequest::decimal),
                             upper.map(SpecificationRequest::decimal))
                     : new NominalValue.Words(words.orElse(""));
-            return new Characteristic(name, unit.orElse(""), target, required.orElse(true), confidential.orElse(false));
+            return new SpecificationCharacteristic(
+                    name, unit.orElse(""), target, required.orElse(true), confidential.orElse(false));
         }
     }
 

@@ -7,12 +7,12 @@ import com.jitrace.app.supply.part.CodeDrawService;
 import com.jitrace.app.supply.part.PartLabelPrinter;
 import com.jitrace.app.supply.part.SupplierPartService;
 import com.jitrace.app.supply.part.TracingMode;
-import com.jitrace.app.supply.registration.SheetColumns;
+import com.jitrace.app.supply.registration.SupplierSheetColumns;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.FileDownloads;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -176,7 +176,7 @@ public class SuppliesResource {
     public Response template(
             @PathParam("party") String party,
             @PathParam("product") String product,
-            @BeanParam AnswerLanguage language) {
+            @BeanParam ResponseLanguage language) {
         return supplierPartService.offers().stream()
                 .filter(offer ->
                         offer.party().equals(party) && offer.part().product().equals(product))
@@ -184,7 +184,7 @@ public class SuppliesResource {
                 .map(offer -> FileDownloads.of(
                         "parts.csv",
                         "text/csv; charset=utf-8",
-                        SheetColumns.template(offer.part().specification(), true, Texts.in(language.chosen()))))
+                        SupplierSheetColumns.template(offer.part().specification(), true, Texts.in(language.chosen()))))
                 .orElseThrow(RequestValidation::notFound);
     }
 

@@ -11,9 +11,9 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.organisation.partner.PartnerLookup;
-import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.ListResponse;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RequestWithAlternatives;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.security.operation.NeedsScope;
@@ -63,7 +63,7 @@ public class PartnersResource {
 
             @Schema(description = "The reference of an existing organisation")
             Optional<String> organisation)
-            implements HasAlternatives {
+            implements RequestWithAlternatives {
         @Override
         public Set<String> unused(Set<String> sent) {
             return sent.contains("organisation") ? Set.of("name", "login", "supplier") : Set.of();

@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.passport;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.passport.format.DppJson;
 import com.jitrace.app.passport.format.PassportFormatWriter;
-import com.jitrace.app.passport.reading.PassportReading;
+import com.jitrace.app.passport.reading.PassportReadResult;
 import com.jitrace.app.passport.reading.PublicPassportService;
 import com.jitrace.app.passport.version.Passport;
 import com.jitrace.app.text.Language;
@@ -11,7 +11,7 @@ import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.consumer.GuessProofOfWork;
 import com.jitrace.app.web.security.Problem;
-import com.jitrace.app.web.security.RestProblems;
+import com.jitrace.app.web.security.RestExceptionMapper;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
@@ -82,14 +82,14 @@ class DppReads {
 
     Optional<DppJson> find(String identifier, long at, String key) {
         return switch (publicPassportService.read(identifier, at, key)) {
-            case PassportReading.Shown shown -> Optional.of(new DppJson(shown.passport(), base));
-            case PassportReading.NoPassport none -> Optional.empty();
-            case PassportReading.UnknownCode unknown -> {
+            case PassportReadResult.Shown shown -> Optional.of(new DppJson(shown.passport(), base));
+            case PassportReadResult.NoPassport none -> Optional.empty();
+            case PassportReadResult.UnknownCode unknown -> {
                 guessProofOfWork.unknownCode(unknown.code());
                 yield Optional.empty();
             }
-            case PassportReading.KeyRefused refused ->
-                throw new WebApplicationException(RestProblems.response(new Problem(
+            case PassportReadResult.KeyRefused refused ->
+                throw new WebApplicationException(RestExceptionMapper.response(new Problem(
                         403,
                         "PASSPORT_KEY",
                         "Access key not accepted",

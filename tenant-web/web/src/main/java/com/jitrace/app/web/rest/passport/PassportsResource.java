@@ -17,7 +17,7 @@ import com.jitrace.app.passport.writing.PassportResult;
 import com.jitrace.app.passport.writing.PassportService;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.ListResponse;
 import com.jitrace.app.web.rest.NoteResponse;
@@ -371,8 +371,9 @@ public class PassportsResource {
         };
     }
 
-    private static Response answer(int versions, List<Long> submissions, List<Sentence> notes, Optional<String> job) {
-        Predicate<Sentence> unused = note -> note.key().equals(PassportFile.UNUSED);
+    private static Response answer(
+            int versions, List<Long> submissions, List<LocalisableMessage> notes, Optional<String> job) {
+        Predicate<LocalisableMessage> unused = note -> note.key().equals(PassportFile.UNUSED);
         PassportsWritten body = new PassportsWritten(
                 versions,
                 submissions,

@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.people;
 import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.Problem;
-import com.jitrace.app.web.security.RestProblems;
+import com.jitrace.app.web.security.RestExceptionMapper;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
 import jakarta.enterprise.context.RequestScoped;
@@ -52,7 +52,7 @@ public class InvitationsResource {
     public Response accept(InvitationAcceptance request) {
         long wait = rateLimits.useLink(ClientAddress.of(http));
         if (wait > 0) {
-            return RestProblems.response(
+            return RestExceptionMapper.response(
                     new Problem(TOO_MANY, "TOO_MANY", "Too many tries", "Wait " + wait + " seconds, then try again."));
         }
         InvitationService.Acceptance outcome = invitationService.accept(request.token(), request.password());

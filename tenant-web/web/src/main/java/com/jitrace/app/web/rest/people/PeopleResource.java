@@ -5,9 +5,9 @@ import com.jitrace.app.organisation.account.ApiKeyService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.credential.SecretText;
-import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.MailFields;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RequestWithAlternatives;
 import com.jitrace.app.web.rest.RestResponses;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -53,7 +53,7 @@ public class PeopleResource {
 
             Optional<String> mail,
             Optional<String> language)
-            implements MailFields, HasAlternatives {
+            implements MailFields, RequestWithAlternatives {
         @Override
         public Set<String> unused(Set<String> sent) {
             return sent.contains("mail") ? Set.of() : Set.of("language");

@@ -1,12 +1,12 @@
 package com.jitrace.app.web.rest.quality;
 
-import com.jitrace.app.web.rest.HasAlternatives;
+import com.jitrace.app.web.rest.RequestWithAlternatives;
 import java.util.Optional;
 import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** The fields with which a request names the goods of a recall. The first that is sent counts: lot, unit, batch, product. */
-public interface RecallGoodsFields extends HasAlternatives {
+public interface RecallGoodsFields extends RequestWithAlternatives {
     @Schema(description = "The goods as a lot, by its label")
     Optional<String> lot();
 

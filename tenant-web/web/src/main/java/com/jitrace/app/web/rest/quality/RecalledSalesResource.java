@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.quality;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.supply.recall.RecalledSale;
 import com.jitrace.app.supply.recall.RecalledSaleService;
 import jakarta.enterprise.context.RequestScoped;
@@ -48,7 +48,7 @@ public class RecalledSalesResource {
             summary = "List the recalled items whose sale you recorded",
             description = "Up to 5,000 sales for each brand.")
     public List<RecalledSaleAnswer> all() {
-        SignedIn who = user.required();
+        SignedInUser who = user.required();
         return Stream.concat(
                         who.has(Role.BRAND_ADMIN) ? sales.asBrand().stream() : Stream.empty(),
                         who.has(Role.DISTRIBUTOR) ? sales.asPartner().stream() : Stream.empty())

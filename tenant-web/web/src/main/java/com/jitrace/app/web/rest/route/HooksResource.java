@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.route;
 import com.jitrace.app.exchange.route.run.IncomingHookService;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.Problem;
-import com.jitrace.app.web.security.RestProblems;
+import com.jitrace.app.web.security.RestExceptionMapper;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -66,10 +66,10 @@ public class HooksResource {
                                 .toList())
                         .build();
             case IncomingHookService.UnknownCaller unknown ->
-                RestProblems.response(new Problem(
+                RestExceptionMapper.response(new Problem(
                         404, "NO_HOOK", "No such hook", "The address, the secret or the signature is wrong."));
             case IncomingHookService.NotNow later ->
-                Response.fromResponse(RestProblems.response(new Problem(
+                Response.fromResponse(RestExceptionMapper.response(new Problem(
                                 503,
                                 "ROUTE_UNAVAILABLE",
                                 "Send it again later",

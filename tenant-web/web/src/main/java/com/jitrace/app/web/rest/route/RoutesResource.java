@@ -4,8 +4,8 @@ import com.jitrace.app.exchange.route.Route;
 import com.jitrace.app.exchange.route.RouteControlService;
 import com.jitrace.app.exchange.route.RouteField;
 import com.jitrace.app.exchange.route.RouteForm;
-import com.jitrace.app.exchange.route.RoutePlace;
 import com.jitrace.app.exchange.route.RouteService;
+import com.jitrace.app.exchange.route.RouteTransportKind;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -44,7 +44,7 @@ public class RoutesResource {
             @Schema(description = "Of the route to change") Optional<String> id,
             String name,
             String connector,
-            RoutePlace place,
+            RouteTransportKind place,
 
             @Schema(description = "The id of one of the caller's API keys; without it a new key is made")
             Optional<String> key,
@@ -60,7 +60,7 @@ public class RoutesResource {
             String id,
             String name,
             String connector,
-            RoutePlace place,
+            RouteTransportKind place,
 
             @Schema(description = "A folder below the data folder, the path of the hook, or the other server")
             String address,
@@ -80,7 +80,8 @@ public class RoutesResource {
         }
     }
 
-    public record RouteKindAnswer(String connector, RoutePlace place, String name, List<RouteSettingAnswer> settings) {}
+    public record RouteKindAnswer(
+            String connector, RouteTransportKind place, String name, List<RouteSettingAnswer> settings) {}
 
     @Inject
     private RouteControlService routeControlService;

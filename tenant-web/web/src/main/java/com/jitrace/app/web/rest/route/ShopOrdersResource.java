@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.route;
 
 import com.jitrace.app.exchange.route.order.OrderPackingService;
 import com.jitrace.app.exchange.route.order.ShopOrder;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -111,7 +111,9 @@ public class ShopOrdersResource {
     public Response pack(@PathParam("id") String id, ShopOrderScan scan) {
         ShopOrder order = orderPackingService.find(id).orElseThrow(RequestValidation::notFound);
         return switch (orderPackingService.pack(
-                order.id(), new Selection.Codes(scan.codes()), scan.region().orElse(""))) {
+                order.id(),
+                new GoodsSelection.Codes(scan.codes()),
+                scan.region().orElse(""))) {
             case OrderPackingService.Packed packed -> RestResponses.recorded(packed.sale());
             case OrderPackingService.NotPacked not ->
                 RestResponses.refused(

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.rest.site;
 
 import com.jitrace.app.goods.movement.ShopSaleService;
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.rest.AnswerLanguage;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.security.operation.NeedsScope;
@@ -49,12 +49,13 @@ public class TillResource {
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response sell(
             TillRequest request,
-            @BeanParam AnswerLanguage language,
+            @BeanParam ResponseLanguage language,
             @Context HttpServletRequest http,
             @Context UriInfo address) {
         return RestResponses.recorded(
                 shopSaleService.sell(
-                        new Selection.Codes(request.codes()), RestResponses.keyed(http, address, language.chosen())),
+                        new GoodsSelection.Codes(request.codes()),
+                        RestResponses.keyed(http, address, language.chosen())),
                 language.chosen(),
                 Map.of());
     }
@@ -64,8 +65,8 @@ public class TillResource {
     @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "returnAtShop", summary = "Take a sale back at the caller's shop")
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
-    public Response takeBack(TillRequest request, @BeanParam AnswerLanguage language) {
+    public Response takeBack(TillRequest request, @BeanParam ResponseLanguage language) {
         return RestResponses.recorded(
-                shopSaleService.takeBack(new Selection.Codes(request.codes())), language.chosen(), Map.of());
+                shopSaleService.takeBack(new GoodsSelection.Codes(request.codes())), language.chosen(), Map.of());
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.transport;
 
 import com.jitrace.app.goods.transport.DriverLinkService;
-import com.jitrace.app.web.rest.AnswerLanguage;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -43,7 +43,7 @@ public class DriverWaypointsResource {
     @Consumes("application/json")
     @Operation(operationId = "addDriverWaypoints", summary = "Add positions with a driver's link")
     @APIResponseSchema(value = WaypointsAdded.class, responseCode = "200")
-    public Response add(DriverWaypointsRequest request, @BeanParam AnswerLanguage language) {
+    public Response add(DriverWaypointsRequest request, @BeanParam ResponseLanguage language) {
         return driverLinkService
                 .add(request.link(), PositionRequest.read(request.points(), request.datum(), clock.millis()))
                 .map(added -> WaypointsAdded.of(added, language))

@@ -13,10 +13,10 @@ import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.ListResponse;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -178,7 +178,7 @@ public class TransportsResource {
     @Path("warnings")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
     @Operation(operationId = "listTransportWarnings", summary = "List deliveries with an implausible way")
-    public List<TransportWarning> warnings(@BeanParam AnswerLanguage language) {
+    public List<TransportWarning> warnings(@BeanParam ResponseLanguage language) {
         Texts texts = Texts.in(language.chosen());
         return transportQueries.incoming().stream()
                 .map(one -> new TransportWarning(
@@ -315,7 +315,7 @@ public class TransportsResource {
     public Response add(
             @PathParam("id") String id,
             WaypointsRequest request,
-            @BeanParam AnswerLanguage language,
+            @BeanParam ResponseLanguage language,
             @Context HttpHeaders headers) {
         Waypoint.WaypointSource source = "app".equals(headers.getHeaderString("X-JiTrace"))
                 ? Waypoint.WaypointSource.APP

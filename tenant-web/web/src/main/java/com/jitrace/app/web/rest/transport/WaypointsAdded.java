@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.transport;
 
 import com.jitrace.app.goods.transport.AddedWaypoints;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.rest.AnswerLanguage;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -20,7 +20,7 @@ public record WaypointsAdded(
         @Schema(description = "False once the transport has ended")
         boolean open) {
     /** 200, or 422 if every point is refused. */
-    static Response of(AddedWaypoints added, AnswerLanguage language) {
+    static Response of(AddedWaypoints added, ResponseLanguage language) {
         List<RestResponses.Fault> faults = added.refused().entrySet().stream()
                 .map(one -> new RestResponses.Fault(
                         "points[" + one.getKey() + "]",

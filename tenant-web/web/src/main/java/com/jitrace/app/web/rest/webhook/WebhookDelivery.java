@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.webhook;
 
-import com.jitrace.app.exchange.webhook.LoggedMessage;
 import com.jitrace.app.exchange.webhook.WebhookAttempt;
+import com.jitrace.app.exchange.webhook.WebhookLogEntry;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -40,13 +40,13 @@ public record WebhookDelivery(
         }
     }
 
-    static WebhookDelivery of(LoggedMessage message) {
+    static WebhookDelivery of(WebhookLogEntry message) {
         return new WebhookDelivery(
                 message.id(),
                 message.type(),
                 message.state().name(),
                 message.createdAt(),
-                message.state() == LoggedMessage.State.PENDING ? Optional.of(message.dueAt()) : Optional.empty(),
+                message.state() == WebhookLogEntry.State.PENDING ? Optional.of(message.dueAt()) : Optional.empty(),
                 message.attempts().stream().map(DeliveryAttempt::of).toList());
     }
 }

@@ -3,8 +3,8 @@ package com.jitrace.app.web.rest.webhook;
 import com.jitrace.app.exchange.webhook.ChatForm;
 import com.jitrace.app.exchange.webhook.ChatFormat;
 import com.jitrace.app.exchange.webhook.ChatSettings;
-import com.jitrace.app.exchange.webhook.LoggedMessage;
 import com.jitrace.app.exchange.webhook.WebhookForm;
+import com.jitrace.app.exchange.webhook.WebhookLogEntry;
 import com.jitrace.app.exchange.webhook.WebhookLogService;
 import com.jitrace.app.exchange.webhook.WebhookResendService;
 import com.jitrace.app.exchange.webhook.WebhookService;
@@ -222,7 +222,7 @@ public class WebhooksResource {
             @QueryParam("state") @Parameter(description = "PENDING, DELIVERED or FAILED") @Nullable String state,
             @BeanParam PageParameters slice) {
         requireFound(webhookLogService.find(id).isPresent());
-        Optional<LoggedMessage.State> wanted = Stream.of(LoggedMessage.State.values())
+        Optional<WebhookLogEntry.State> wanted = Stream.of(WebhookLogEntry.State.values())
                 .filter(one -> one.name().equalsIgnoreCase(state))
                 .findFirst();
         if (state != null && wanted.isEmpty()) {

@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.Problem;
-import com.jitrace.app.web.security.RestProblems;
+import com.jitrace.app.web.security.RestExceptionMapper;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
@@ -123,10 +123,10 @@ public class ApprovalsResource {
                     List.of(RestResponses.Fault.of(
                             "", hindered.code(), hindered.arguments().toArray())));
         } else if (decision instanceof ApprovalService.OwnRequest) {
-            return RestProblems.response(new Problem(
+            return RestExceptionMapper.response(new Problem(
                     403, "OWN_REQUEST", "Your own request", "Somebody else must decide what you asked for."));
         } else if (decision instanceof ApprovalService.AlreadyDecided already) {
-            return RestProblems.response(new Problem(
+            return RestExceptionMapper.response(new Problem(
                     409,
                     "ALREADY_DECIDED",
                     "Decided before",

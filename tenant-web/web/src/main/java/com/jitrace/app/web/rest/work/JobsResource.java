@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.web.rest.FileDownloads;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.Problem;
-import com.jitrace.app.web.security.RestProblems;
+import com.jitrace.app.web.security.RestExceptionMapper;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -60,13 +60,18 @@ public class JobsResource {
             description = "Newest first, " + JobService.ROWS_MAX + " in an answer.")
     @APIResponse(
             responseCode = "200",
-            headers = @Header(name = "Link", description = OlderRows.LINK, schema = @Schema(type = SchemaType.STRING)),
+            headers =
+                    @Header(
+                            name = "Link",
+                            description = OlderRowsLink.LINK,
+                            schema = @Schema(type = SchemaType.STRING)),
             content = @Content(schema = @Schema(implementation = JobResponse[].class)))
-    public Response newest(@QueryParam("before") @Parameter(description = OlderRows.BEFORE) @Nullable String before) {
+    public Response newest(
+            @QueryParam("before") @Parameter(description = OlderRowsLink.BEFORE) @Nullable String before) {
         List<Job> rows = before == null
                 ? jobService.newest()
-                : jobHistoryService.page(before).orElseThrow(OlderRows::unknownRow);
-        return OlderRows.answer(
+                : jobHistoryService.page(before).orElseThrow(OlderRowsLink::unknownRow);
+        return OlderRowsLink.answer(
                 rows.stream().map(JobResponse::of).toList(), JobService.ROWS_MAX, last -> "jobs?before=" + last.id());
     }
 
@@ -102,10 +107,10 @@ public class JobsResource {
                     .location(URI.create("/api/v1/jobs/" + id))
                     .build();
         } else if (outcome instanceof JobService.Over) {
-            return RestProblems.response(
+            return RestExceptionMapper.response(
                     new Problem(409, "JOB_OVER", "Too late", "The job was over before it could be cancelled."));
         } else if (outcome instanceof JobService.NotYours) {
-            return RestProblems.response(new Problem(
+            return RestExceptionMapper.response(new Problem(
                     403, "NOT_YOUR_JOB", "Not your job", "Whoever started it or an administrator cancels it."));
         }
         throw RequestValidation.notFound();

@@ -64,13 +64,18 @@ public class NoticesResource {
             description = "Newest first, " + Notifications.ROWS_MAX + " in an answer.")
     @APIResponse(
             responseCode = "200",
-            headers = @Header(name = "Link", description = OlderRows.LINK, schema = @Schema(type = SchemaType.STRING)),
+            headers =
+                    @Header(
+                            name = "Link",
+                            description = OlderRowsLink.LINK,
+                            schema = @Schema(type = SchemaType.STRING)),
             content = @Content(schema = @Schema(implementation = NotificationAnswer[].class)))
-    public Response unseen(@QueryParam("before") @Parameter(description = OlderRows.BEFORE) @Nullable String before) {
-        List<NotificationAnswer> rows = notifications.unseenBefore(OlderRows.before(before)).stream()
+    public Response unseen(
+            @QueryParam("before") @Parameter(description = OlderRowsLink.BEFORE) @Nullable String before) {
+        List<NotificationAnswer> rows = notifications.unseenBefore(OlderRowsLink.before(before)).stream()
                 .map(notice -> new NotificationAnswer(notice.id(), notice.kind(), notice.argument(), notice.toldAt()))
                 .toList();
-        return OlderRows.answer(rows, Notifications.ROWS_MAX, last -> "notices?before=" + last.id());
+        return OlderRowsLink.answer(rows, Notifications.ROWS_MAX, last -> "notices?before=" + last.id());
     }
 
     @POST

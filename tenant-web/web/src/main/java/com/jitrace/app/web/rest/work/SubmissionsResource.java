@@ -7,9 +7,9 @@ import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.OutboxHistoryQueries;
 import com.jitrace.app.sync.outbox.OutboxMessage;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.work.SubmissionResponse.SubmissionState;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -56,7 +56,11 @@ public class SubmissionsResource {
             description = "Newest first, " + ROWS_MAX + " in an answer.")
     @APIResponse(
             responseCode = "200",
-            headers = @Header(name = "Link", description = OlderRows.LINK, schema = @Schema(type = SchemaType.STRING)),
+            headers =
+                    @Header(
+                            name = "Link",
+                            description = OlderRowsLink.LINK,
+                            schema = @Schema(type = SchemaType.STRING)),
             content = @Content(schema = @Schema(implementation = SubmissionResponse[].class)))
     public Response newest(
             @QueryParam("state")
@@ -65,17 +69,17 @@ public class SubmissionsResource {
                             schema = @Schema(enumeration = {"WAITING", "FINAL", "REFUSED"}))
                     @Nullable
                     String state,
-            @QueryParam("before") @Parameter(description = OlderRows.BEFORE) @Nullable String before,
+            @QueryParam("before") @Parameter(description = OlderRowsLink.BEFORE) @Nullable String before,
             @QueryParam("limit") @Parameter(description = "Fewer rows than " + ROWS_MAX) @Nullable String limit) {
         int rowsMax = PageParameters.rows(limit, ROWS_MAX);
         List<SubmissionResponse> rows =
                 outboxHistoryQueries
-                        .before(user.required().organisation(), OlderRows.before(before), states(state), rowsMax)
+                        .before(user.required().organisation(), OlderRowsLink.before(before), states(state), rowsMax)
                         .stream()
                         .map(row -> SubmissionResponse.of(row, Optional.empty()))
                         .toList();
         String same = (state == null ? "" : "&state=" + state) + (rowsMax < ROWS_MAX ? "&limit=" + rowsMax : "");
-        return OlderRows.answer(rows, rowsMax, last -> "submissions?before=" + last.id() + same);
+        return OlderRowsLink.answer(rows, rowsMax, last -> "submissions?before=" + last.id() + same);
     }
 
     private static List<OutboxMessage.State> states(@Nullable String wanted) {
@@ -106,7 +110,7 @@ public class SubmissionsResource {
             description = "WAITING, FINAL with its height, or REFUSED with the chain's reason and what to do.")
     public SubmissionResponse one(
             @PathParam("id") @Parameter(schema = @Schema(type = SchemaType.INTEGER, format = "int64")) String id,
-            @BeanParam AnswerLanguage language) {
+            @BeanParam ResponseLanguage language) {
         if (!id.matches("[0-9]{1,18}")) {
             throw RequestValidation.notFound();
         }

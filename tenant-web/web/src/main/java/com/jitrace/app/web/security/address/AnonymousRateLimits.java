@@ -21,36 +21,36 @@ public class AnonymousRateLimits {
     private static final int MAIL_ADDRESSES_AN_HOUR = 100;
     private static final int SHELF_GROWTH_CHARACTERS_A_DAY = 8 << 20;
 
-    private final AddressDelay signIns;
-    private final AddressDelay applications;
-    private final AddressDelay links;
-    private final AddressDelay proofs;
-    private final AddressDelay reports;
-    private final AddressDelay papers;
-    private final AddressDelay shelves;
-    private final NetworkAllowance signOns;
-    private final NetworkAllowance statusLists;
-    private final NetworkAllowance shelfWrites;
-    private final NetworkAllowance mailAddresses;
-    private final NetworkAllowance shelfGrowth;
+    private final AddressBackoff signIns;
+    private final AddressBackoff applications;
+    private final AddressBackoff links;
+    private final AddressBackoff proofs;
+    private final AddressBackoff reports;
+    private final AddressBackoff papers;
+    private final AddressBackoff shelves;
+    private final NetworkRateAllowance signOns;
+    private final NetworkRateAllowance statusLists;
+    private final NetworkRateAllowance shelfWrites;
+    private final NetworkRateAllowance mailAddresses;
+    private final NetworkRateAllowance shelfGrowth;
 
     @Inject
     public AnonymousRateLimits(Clock clock) {
-        signIns = new AddressDelay(clock, WRONG_SIGN_INS_FREE);
-        applications = new AddressDelay(clock, APPLICATIONS_FREE);
-        links = new AddressDelay(clock, LINKS_FREE);
-        proofs = new AddressDelay(clock, PROOFS_FREE);
-        reports = new AddressDelay(clock, REPORTS_FREE);
-        papers = new AddressDelay(clock, PAPERS_FREE);
-        shelves = new AddressDelay(clock, SHELVES_FREE);
-        signOns = new NetworkAllowance(clock, SIGN_ON_STEPS_A_MINUTE, Duration.ofMinutes(1));
-        statusLists = new NetworkAllowance(clock, STATUS_LISTS_A_MINUTE, Duration.ofMinutes(1));
-        shelfWrites = new NetworkAllowance(clock, SHELF_WRITES_A_MINUTE, Duration.ofMinutes(1));
-        mailAddresses = new NetworkAllowance(clock, MAIL_ADDRESSES_AN_HOUR, Duration.ofHours(1));
-        shelfGrowth = new NetworkAllowance(clock, SHELF_GROWTH_CHARACTERS_A_DAY, Duration.ofDays(1));
+        signIns = new AddressBackoff(clock, WRONG_SIGN_INS_FREE);
+        applications = new AddressBackoff(clock, APPLICATIONS_FREE);
+        links = new AddressBackoff(clock, LINKS_FREE);
+        proofs = new AddressBackoff(clock, PROOFS_FREE);
+        reports = new AddressBackoff(clock, REPORTS_FREE);
+        papers = new AddressBackoff(clock, PAPERS_FREE);
+        shelves = new AddressBackoff(clock, SHELVES_FREE);
+        signOns = new NetworkRateAllowance(clock, SIGN_ON_STEPS_A_MINUTE, Duration.ofMinutes(1));
+        statusLists = new NetworkRateAllowance(clock, STATUS_LISTS_A_MINUTE, Duration.ofMinutes(1));
+        shelfWrites = new NetworkRateAllowance(clock, SHELF_WRITES_A_MINUTE, Duration.ofMinutes(1));
+        mailAddresses = new NetworkRateAllowance(clock, MAIL_ADDRESSES_AN_HOUR, Duration.ofHours(1));
+        shelfGrowth = new NetworkRateAllowance(clock, SHELF_GROWTH_CHARACTERS_A_DAY, Duration.ofDays(1));
     }
 
-    public AddressDelay signIns() {
+    public AddressBackoff signIns() {
         return signIns;
     }
 
@@ -105,7 +105,7 @@ public class AnonymousRateLimits {
         return statusLists.take(address, 1);
     }
 
-    private static long take(AddressDelay delay, String address) {
+    private static long take(AddressBackoff delay, String address) {
         long wait = delay.waitSeconds(address);
         if (wait == 0) {
             delay.tried(address);

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.security.signin;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.SignedInPrincipal;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.factor.SessionAssuranceService;
 import com.jitrace.app.organisation.signon.SignOnService;
 import com.jitrace.app.organisation.tenancy.DatabaseDeadline;
@@ -107,7 +107,7 @@ public class CallerAuthentication implements HttpAuthenticationMechanism {
                 .orElseGet(context::doNothing);
     }
 
-    private boolean isTrusted(HttpServletRequest request, SignedIn who) {
+    private boolean isTrusted(HttpServletRequest request, SignedInUser who) {
         String session = SessionGuard.name(request);
         SessionAssuranceService.Level level = sessionAssuranceService.of(session);
         return (level != SessionAssuranceService.Level.FEDERATED || signOnService.stillBelongs(who))

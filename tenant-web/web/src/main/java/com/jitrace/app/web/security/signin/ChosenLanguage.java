@@ -13,11 +13,11 @@ public final class ChosenLanguage {
 
     /** Until the browser is closed. */
     public static void keep(HttpServletResponse response, Language language) {
-        ChoiceCookies.keep(response, COOKIE, language.tag(), -1);
+        PreferenceCookies.keep(response, COOKIE, language.tag(), -1);
     }
 
     public static Optional<Language> of(HttpServletRequest request) {
-        return ChoiceCookies.values(request, COOKIE)
+        return PreferenceCookies.values(request, COOKIE)
                 .flatMap(tag -> Language.named(tag).stream())
                 .findFirst();
     }

@@ -17,8 +17,8 @@ public final class ChosenTheme {
     public static String of(HttpServletRequest request, HttpServletResponse response) {
         Optional<String> asked =
                 Optional.ofNullable(request.getParameter("theme")).filter(THEMES::contains);
-        asked.ifPresent(theme -> ChoiceCookies.keep(response, COOKIE, theme, KEPT_SECONDS));
-        return asked.or(() -> ChoiceCookies.values(request, COOKIE)
+        asked.ifPresent(theme -> PreferenceCookies.keep(response, COOKIE, theme, KEPT_SECONDS));
+        return asked.or(() -> PreferenceCookies.values(request, COOKIE)
                         .filter(THEMES::contains)
                         .findFirst())
                 .orElse("");

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.security.signin;
 
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.security.SessionGuard;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
@@ -58,7 +58,7 @@ public class SignInFlow {
         return delay.seconds() > 0 ? new Wait(delay.seconds()) : new Wrong();
     }
 
-    boolean admit(HttpServletRequest request, HttpServletResponse response, SignedIn who) {
+    boolean admit(HttpServletRequest request, HttpServletResponse response, SignedInUser who) {
         return security.authenticate(
                         request, response, AuthenticationParameters.withParams().credential(new ProvenPerson(who)))
                 == AuthenticationStatus.SUCCESS;

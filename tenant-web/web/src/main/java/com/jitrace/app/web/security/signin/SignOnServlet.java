@@ -1,13 +1,13 @@
 package com.jitrace.app.web.security.signin;
 
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.signon.IdentityProviderException;
 import com.jitrace.app.organisation.signon.SignOnService;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.web.security.HttpRefusal;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.ProblemWriter;
-import com.jitrace.app.web.security.Refusal;
 import com.jitrace.app.web.security.SessionGuard;
 import com.jitrace.app.web.security.WebSettings;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
@@ -54,7 +54,7 @@ public class SignOnServlet extends HttpServlet {
 
     /** The organisation at whose provider this browser signed in last. */
     public static Optional<String> lastOrganisation(HttpServletRequest request) {
-        return ChoiceCookies.values(request, LAST_ORGANISATION)
+        return PreferenceCookies.values(request, LAST_ORGANISATION)
                 .filter(id -> id.matches("[0-9a-f]{32}"))
                 .findFirst();
     }
@@ -63,7 +63,7 @@ public class SignOnServlet extends HttpServlet {
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         Matcher path = PATH.matcher(String.valueOf(request.getPathInfo()));
         if (!path.matches()) {
-            ProblemWriter.answer(request, response, Refusal.of(Problem.of(404)));
+            ProblemWriter.answer(request, response, HttpRefusal.of(Problem.of(404)));
             return;
         }
         OrganisationId organisation = new OrganisationId(path.group(1));
@@ -91,7 +91,8 @@ public class SignOnServlet extends HttpServlet {
     private String finish(HttpServletRequest request, HttpServletResponse response, OrganisationId organisation)
             throws IdentityProviderException {
         response.addCookie(SessionGuard.secretCookie(cookieName(), "", 0, settings.tls()));
-        String attempt = ChoiceCookies.values(request, cookieName()).findFirst().orElse("");
+        String attempt =
+                PreferenceCookies.values(request, cookieName()).findFirst().orElse("");
         String state = Objects.toString(request.getParameter("state"), "");
         if (request.getParameter("error") != null) {
             throw signOnService.refusal(
@@ -101,9 +102,9 @@ public class SignOnServlet extends HttpServlet {
                     request.getParameter("error") + " "
                             + Objects.toString(request.getParameter("error_description"), ""));
         }
-        SignedIn who =
+        SignedInUser who =
                 signOnService.finish(organisation, attempt, state, Objects.toString(request.getParameter("code"), ""));
-        ChoiceCookies.keep(response, LAST_ORGANISATION, organisation.value(), REMEMBERED_SECONDS);
+        PreferenceCookies.keep(response, LAST_ORGANISATION, organisation.value(), REMEMBERED_SECONDS);
         return signInFlow.admit(request, response, who) ? "/console/home.xhtml" : "/console/signin.xhtml";
     }
 

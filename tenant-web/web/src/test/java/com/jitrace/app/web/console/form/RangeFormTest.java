@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.form;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.GoodsSelection;
 import org.junit.jupiter.api.Test;
 
 class RangeFormTest {
@@ -13,7 +13,7 @@ class RangeFormTest {
     @Test
     void aBatchAloneMeansAllOfIt() {
         form.setBatch(" 7f3kq ");
-        assertThat(form.selection()).isEqualTo(new Selection.Range("7F3KQ", 0, CODES - 1));
+        assertThat(form.selection()).isEqualTo(new GoodsSelection.Range("7F3KQ", 0, CODES - 1));
     }
 
     @Test
@@ -21,12 +21,12 @@ class RangeFormTest {
         form.setBatch("7F3KQ");
         form.setFirst(1);
         form.setLast(6);
-        assertThat(form.selection()).isEqualTo(new Selection.Range("7F3KQ", 0, 5));
+        assertThat(form.selection()).isEqualTo(new GoodsSelection.Range("7F3KQ", 0, 5));
         form.setFirst(null);
-        assertThat(form.selection()).isEqualTo(new Selection.Range("7F3KQ", 0, 5));
+        assertThat(form.selection()).isEqualTo(new GoodsSelection.Range("7F3KQ", 0, 5));
         form.setFirst(500);
         form.setLast(null);
-        assertThat(form.selection()).isEqualTo(new Selection.Range("7F3KQ", 499, 499));
+        assertThat(form.selection()).isEqualTo(new GoodsSelection.Range("7F3KQ", 499, 499));
     }
 
     /** The use case refuses it, with the message about the range. */

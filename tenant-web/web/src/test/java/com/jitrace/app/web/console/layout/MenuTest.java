@@ -2,9 +2,9 @@ package com.jitrace.app.web.console.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.insight.stock.OwnTradeQueries;
+import com.jitrace.app.insight.stock.OrganisationWorkloadQueries;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -16,14 +16,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class MenuTest {
-    private static final OwnTradeQueries.Profile ALL =
-            new OwnTradeQueries.Profile(true, true, true, true, true, true, ZoneOffset.UTC, Set.of(Feature.values()));
+    private static final OrganisationWorkloadQueries.Profile ALL = new OrganisationWorkloadQueries.Profile(
+            true, true, true, true, true, true, ZoneOffset.UTC, Set.of(Feature.values()));
 
-    private static SignedIn with(Role... roles) {
-        return new SignedIn("a".repeat(32), "b".repeat(32), "A person", "A company", Set.of(roles));
+    private static SignedInUser with(Role... roles) {
+        return new SignedInUser("a".repeat(32), "b".repeat(32), "A person", "A company", Set.of(roles));
     }
 
-    private static List<String> pages(SignedIn who) {
+    private static List<String> pages(SignedInUser who) {
         return Menu.of(who, ALL).stream()
                 .flatMap(section -> section.pages().stream())
                 .toList();
@@ -72,22 +72,24 @@ class MenuTest {
 
     @Test
     void aClerkBeginsAtTheGateAndAnAuditorAtTheSearch() {
-        assertThat(Menu.start(with(Role.CLERK), OwnTradeQueries.Profile.PLAIN)).isEqualTo("/console/receive.xhtml");
-        assertThat(Menu.start(with(Role.AUDITOR), OwnTradeQueries.Profile.PLAIN))
+        assertThat(Menu.start(with(Role.CLERK), OrganisationWorkloadQueries.Profile.PLAIN))
+                .isEqualTo("/console/receive.xhtml");
+        assertThat(Menu.start(with(Role.AUDITOR), OrganisationWorkloadQueries.Profile.PLAIN))
                 .isEqualTo("/console/search.xhtml");
-        assertThat(Menu.start(with(Role.CLERK, Role.DISTRIBUTOR), OwnTradeQueries.Profile.PLAIN))
+        assertThat(Menu.start(with(Role.CLERK, Role.DISTRIBUTOR), OrganisationWorkloadQueries.Profile.PLAIN))
                 .isEqualTo("/console/home.xhtml");
     }
 
     @Test
     void aBrandWithoutPartsSeesNoGatesBillsAndAssemblyAndAShopsClerkBeginsAtTheTill() {
-        assertThat(Menu.of(with(Role.BRAND_ADMIN), OwnTradeQueries.Profile.PLAIN))
+        assertThat(Menu.of(with(Role.BRAND_ADMIN), OrganisationWorkloadQueries.Profile.PLAIN))
                 .flatMap(Menu.Section::pages)
                 .contains("partners", "recalls")
                 .doesNotContain("gates", "bill", "assemble", "receive", "parts", "sell");
         assertThat(Menu.of(
                         with(Role.CLERK),
-                        new OwnTradeQueries.Profile(false, false, true, false, false, false, ZoneOffset.UTC, Set.of())))
+                        new OrganisationWorkloadQueries.Profile(
+                                false, false, true, false, false, false, ZoneOffset.UTC, Set.of())))
                 .flatMap(Menu.Section::pages)
                 .startsWith("sell")
                 .doesNotContain("receive", "assemble");
@@ -95,12 +97,12 @@ class MenuTest {
 
     @Test
     void aNewBrandHasNineteenTabsAndFindsEachOtherPageDescribed() {
-        SignedIn admin = with(Role.BRAND_ADMIN, Role.BRAND_USER);
-        assertThat(Menu.start(admin, OwnTradeQueries.Profile.PLAIN)).isEqualTo("/console/start.xhtml");
-        assertThat(Menu.of(admin, OwnTradeQueries.Profile.PLAIN))
+        SignedInUser admin = with(Role.BRAND_ADMIN, Role.BRAND_USER);
+        assertThat(Menu.start(admin, OrganisationWorkloadQueries.Profile.PLAIN)).isEqualTo("/console/start.xhtml");
+        assertThat(Menu.of(admin, OrganisationWorkloadQueries.Profile.PLAIN))
                 .flatMap(Menu.Section::pages)
                 .hasSize(19);
-        assertThat(Menu.withoutTabs(admin, OwnTradeQueries.Profile.PLAIN))
+        assertThat(Menu.withoutTabs(admin, OrganisationWorkloadQueries.Profile.PLAIN))
                 .flatMap(Menu.Section::pages)
                 .contains("lots", "parts", "tags")
                 .allMatch(page -> Texts.in(Language.ENGLISH).has("features." + page));
@@ -108,7 +110,7 @@ class MenuTest {
 
     @Test
     void aTabComesWithItsFirstUseAndWhileItsPageIsOpen() {
-        OwnTradeQueries.Profile withLots = new OwnTradeQueries.Profile(
+        OrganisationWorkloadQueries.Profile withLots = new OrganisationWorkloadQueries.Profile(
                 false, false, false, false, false, false, ZoneOffset.UTC, Set.of(Feature.LOTS));
         assertThat(Menu.at("tags", with(Role.BRAND_USER), withLots))
                 .flatMap(Menu.Section::pages)

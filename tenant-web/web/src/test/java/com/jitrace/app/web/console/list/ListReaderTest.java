@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.list;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.table.SheetFormat;
+import com.jitrace.app.table.SpreadsheetOutputFormat;
 import jakarta.el.ExpressionFactory;
 import jakarta.el.StandardELContext;
 import java.io.ByteArrayInputStream;
@@ -52,7 +52,11 @@ class ListReaderTest {
     @Test
     void aLongWorkbookHasEachRowAndKeepsTextAsText() throws IOException {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
-        reader.export(file, SheetFormat.XLSX, List.of("name", "items"), Collections.nCopies(2_001, FORMULA).stream());
+        reader.export(
+                file,
+                SpreadsheetOutputFormat.XLSX,
+                List.of("name", "items"),
+                Collections.nCopies(2_001, FORMULA).stream());
 
         try (ReadableWorkbook book = new ReadableWorkbook(new ByteArrayInputStream(file.toByteArray()))) {
             assertThat(book.getFirstSheet().read().stream().skip(1))

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.list;
 
 import com.jitrace.app.insight.export.ListExportService;
 import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.table.SheetFormat;
+import com.jitrace.app.table.SpreadsheetOutputFormat;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.layout.PageAddress;
@@ -48,7 +48,7 @@ public final class TestListExport {
     private TestListExport() {}
 
     /** Call it as a signed-in user. */
-    public static byte[] of(String facelet, String id, Language language, SheetFormat format) {
+    public static byte[] of(String facelet, String id, Language language, SpreadsheetOutputFormat format) {
         TestApplication application = TestApplication.running();
         // the pages read the settings of the web, which get their port when the site starts
         ApiClient.VISITOR.get("/started.txt");
@@ -56,11 +56,11 @@ public final class TestListExport {
         application.the(Shell.class).assume(language);
         try {
             Element page = Jsoup.parse(Files.readString(PAGES.resolve(facelet)), "", Parser.xmlParser());
-            ListReader reader = DeclaredLists.reader(
+            ListReader reader = FaceletListReader.reader(
                     page.select("j|list#" + id).getFirst(),
                     new BeanNameELResolver(new NamedBeans(application.the(BeanManager.class))),
                     application.the(Shell.class));
-            ListQuery query = new ListAddress(application.the(PageAddress.class), "").query();
+            ListQuery query = new ListUrlState(application.the(PageAddress.class), "").query();
             ByteArrayOutputStream file = new ByteArrayOutputStream();
             reader.export(
                     file,

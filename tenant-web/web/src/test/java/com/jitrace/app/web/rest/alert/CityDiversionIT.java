@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.flow.ChannelExportService;
 import com.jitrace.app.channel.flow.ChannelFilter;
-import com.jitrace.app.channel.flow.ChannelTable;
+import com.jitrace.app.channel.flow.ChannelTableKind;
 import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.consumer.scananalysis.SourceNetwork;
 import com.jitrace.app.consumer.verification.VerdictService;
@@ -96,7 +96,7 @@ class CityDiversionIT {
         assertThat(fields(channels("flows"), "from", "to")).containsExactly("CN-GD CN-GD");
         assertThat(fields(channels("partners"), "outside", "placedItems", "topPlaces", "topAreas"))
                 .containsExactly("40 42 [CN-GD] [CN-4403]");
-        assertThat(csv(ChannelTable.CITY_FLOWS)).contains("广东省汕头市,CN-4405,广东省深圳市,CN-4403,40,0");
+        assertThat(csv(ChannelTableKind.CITY_FLOWS)).contains("广东省汕头市,CN-4405,广东省深圳市,CN-4403,40,0");
 
         MonthlyReport report = BRAND.organisation.as(
                 Role.BRAND_USER,
@@ -332,7 +332,7 @@ class CityDiversionIT {
         return BRAND.user.list("channels/" + table + "?product=" + product);
     }
 
-    private String csv(ChannelTable table) {
+    private String csv(ChannelTableKind table) {
         ChannelFilter filter = new ChannelFilter(ChannelFilter.USUAL_DAYS, product, "", "");
         return BRAND.organisation.as(
                 Role.BRAND_USER,

@@ -6,8 +6,8 @@ import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.casework.CaseworkService;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ProblemReportService;
+import com.jitrace.app.consumer.report.ReportDescription;
 import com.jitrace.app.consumer.report.ReportKind;
-import com.jitrace.app.consumer.report.ReportWords;
 import com.jitrace.app.consumer.report.ReportedVerdict;
 import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.consumer.verification.VerdictService;
@@ -232,7 +232,7 @@ class OneSourceIT {
                     .the(ProblemReportService.class)
                     .report(
                             new ProblemReport.Subject("", tins.code(item), "MATCH"),
-                            new ReportWords(kind, "Seen twice", "", "", ""),
+                            new ReportDescription(kind, "Seen twice", "", "", ""),
                             List.of(),
                             new ReportedVerdict("en", "{}", new byte[0]));
         }

@@ -9,12 +9,12 @@ import com.jitrace.app.channel.casework.CaseStepResult;
 import com.jitrace.app.channel.detection.ShipmentAlertListener;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ProblemReportService;
+import com.jitrace.app.consumer.report.ReportDescription;
 import com.jitrace.app.consumer.report.ReportKind;
-import com.jitrace.app.consumer.report.ReportWords;
 import com.jitrace.app.consumer.report.ReportedVerdict;
 import com.jitrace.app.consumer.verification.ShopQueries;
 import com.jitrace.app.consumer.verification.VerdictWording;
-import com.jitrace.app.insight.numbers.OverviewQueries;
+import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
 import com.jitrace.app.insight.numbers.StockFigures;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.site.Site;
@@ -258,7 +258,7 @@ class SilentPartnersIT {
                 new ProblemReport.Subject("", jars.gtin().substring(1), ""))) {
             ProblemReportService.Outcome outcome = problemReportService.report(
                     subject,
-                    new ReportWords(ReportKind.CODE_MISSING, "Scratched off", "", "PL", ""),
+                    new ReportDescription(ReportKind.CODE_MISSING, "Scratched off", "", "PL", ""),
                     List.of(),
                     answered);
             assertThat(problemReportService.find(subject, ((ProblemReportService.Reported) outcome).token()))
@@ -337,7 +337,9 @@ class SilentPartnersIT {
     private Map<String, StockFigures> numbers() {
         return BRAND.organisation.as(
                 Role.BRAND_USER,
-                () -> APPLICATION.the(OverviewQueries.class).byRegion(new OverviewQueries.Cut(30, product, "")));
+                () -> APPLICATION
+                        .the(GoodsOverviewQueries.class)
+                        .byRegion(new GoodsOverviewQueries.Cut(30, product, "")));
     }
 
     private List<JsonObject> alerts() {

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnableItemJson;
-import com.jitrace.app.consumer.pagefact.PageFact;
+import com.jitrace.app.consumer.pagefact.PublishedItemFact;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
-import com.jitrace.app.consumer.scananalysis.ItemWay;
-import com.jitrace.app.consumer.verification.ItemLabel;
-import com.jitrace.app.consumer.verification.PackReasons;
+import com.jitrace.app.consumer.scananalysis.ItemExpectedLocation;
+import com.jitrace.app.consumer.verification.ExpectedLabelContent;
+import com.jitrace.app.consumer.verification.PackVerdictReasons;
 import com.jitrace.app.consumer.verification.PlaceComparison;
 import com.jitrace.app.consumer.verification.SampleVerdicts;
 import com.jitrace.app.consumer.verification.Verdict;
@@ -22,11 +22,11 @@ import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductMediaLink;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.goods.media.kind.MediaKind;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.supply.assembly.ShownPart;
+import com.jitrace.app.supply.assembly.PublicPartView;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
@@ -64,10 +64,10 @@ class DescribedAnswersTest {
         // a proof needs a chain, which OwnersRestIT has; AdoptedSerialsIT has serials, PartnerStepsIT steps for dealers
         assertThat(description.neverSeen())
                 .containsExactlyInAnyOrder(
-                        "VerdictAnswer.possibleRecalls",
-                        "VerdictAnswer.journey[].means",
-                        "VerdictAnswer.proof",
-                        "VerdictAnswer.serial");
+                        "VerdictResponse.possibleRecalls",
+                        "VerdictResponse.journey[].means",
+                        "VerdictResponse.proof",
+                        "VerdictResponse.serial");
     }
 
     @Test
@@ -76,13 +76,20 @@ class DescribedAnswersTest {
                 withEverything(),
                 ITEM,
                 new CheckedItem(
-                        ITEM.brand(), ITEM.ref(), ITEM.index(), ITEM.productId(), "", "sold", 1, ItemWay.UNKNOWN),
+                        ITEM.brand(),
+                        ITEM.ref(),
+                        ITEM.index(),
+                        ITEM.productId(),
+                        "",
+                        "sold",
+                        1,
+                        ItemExpectedLocation.UNKNOWN),
                 "chain",
                 "party");
         AnswerDescription description = new AnswerDescription(OwnableItemResponse.class)
                 .check(OwnableItemJson.withCode(item, Language.ENGLISH, true, false))
                 .check(OwnableItemJson.ofCertificate(item, Language.ENGLISH, true));
-        assertThat(description.neverSeen()).isSubsetOf("OwnableItemAnswer.notes[]");
+        assertThat(description.neverSeen()).isSubsetOf("OwnableItemResponse.notes[]");
     }
 
     private static Verdict withEverything() {
@@ -96,12 +103,12 @@ class DescribedAnswersTest {
                 List.of(),
                 List.of(new ProductMediaLink(SHA256, "application/pdf", 9, "Manual", "en")),
                 Map.of());
-        ShownPart part = new ShownPart(
+        PublicPartView part = new PublicPartView(
                 "Buckle",
                 2,
-                new ShownPart.BuiltIn(NOW, NOW),
-                ShownPart.Maker.BRAND,
-                ShownPart.Condition.IN_ORDER,
+                new PublicPartView.BuiltIn(NOW, NOW),
+                PublicPartView.Maker.BRAND,
+                PublicPartView.Condition.IN_ORDER,
                 MaterialUnit.GRAM,
                 true,
                 true);
@@ -126,8 +133,8 @@ class DescribedAnswersTest {
                 new PlaceComparison(CheckLocation.named("CN-4403"), "CN-5105", true, Set.of("CN-4405"), false),
                 new Verdict.Standing("sold", "L-7", 3, 1, "2026-12", 2),
                 new Verdict.Record(7, NOW, NOW, List.of("recall")),
-                new ItemLabel(new LotDays(day, day, day), Optional.of(product), LocalDate.EPOCH),
-                new PackReasons(
+                new ExpectedLabelContent(new LotDates(day, day, day), Optional.of(product), LocalDate.EPOCH),
+                new PackVerdictReasons(
                         List.of(),
                         List.of(new PackFinding(
                                 "food",
@@ -145,12 +152,13 @@ class DescribedAnswersTest {
         return new Verdict.Step(event, "Hamburg", true, LocalDate.EPOCH);
     }
 
-    private static PageFact picture() {
+    private static PublishedItemFact picture() {
         OwnRules rules = new OwnRules(
                 1, 1, PackFile.EMPTY.withFiles(List.of(new FileKind("picture", LocalizedText.of("Tin"), false))));
         String hash = "a".repeat(64);
-        PageFact.File file = new PageFact.File(MediaKind.JPEG, 9_000, "/media/7F3KQ/12/" + hash + ".jpg", true);
-        return new PageFact(
+        PublishedItemFact.File file =
+                new PublishedItemFact.File(MediaKind.JPEG, 9_000, "/media/7F3KQ/12/" + hash + ".jpg", true);
+        return new PublishedItemFact(
                 rules,
                 rules.pack().facts().find("file.picture").orElseThrow(),
                 hash,

@@ -2,12 +2,12 @@ package com.jitrace.app.web.rest.customer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.catalogue.BrandLook;
+import com.jitrace.app.goods.catalogue.BrandAppearance;
 import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.governance.branddomain.ServedDomainCache;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.ControlSnapshot;
+import com.jitrace.app.organisation.tenancy.ControlDatabaseSnapshot;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
@@ -191,7 +191,7 @@ class BrandDomainsIT {
         });
         assertThat(HostReply.get(NAME, path(OWN)).status()).isEqualTo(200);
 
-        APPLICATION.clock().move(ControlSnapshot.AGE_MAX);
+        APPLICATION.clock().move(ControlDatabaseSnapshot.AGE_MAX);
 
         assertThat(HostReply.get(NAME, path(OWN)).status()).isEqualTo(421);
     }
@@ -207,7 +207,7 @@ class BrandDomainsIT {
                 .getString("picture");
         BRAND.admin.post("logo", Body.of("picture", picture)).expect(200);
         BRAND.organisation.as(Role.BRAND_ADMIN, () -> {
-            APPLICATION.the(BrandPresentationService.class).keep(BrandLook.PLAIN.with("#112233", "", ""));
+            APPLICATION.the(BrandPresentationService.class).keep(BrandAppearance.PLAIN.with("#112233", "", ""));
             return true;
         });
 

@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.customer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.web.security.SupportFilter;
@@ -73,12 +73,12 @@ class SupportAccessIT {
 
     @Test
     void itEndsForGoodWithTheRightOfTheAdministratorWhoGrantedIt() {
-        SignedIn demoted = BRAND.organisation.anotherPerson(Role.BRAND_ADMIN);
+        SignedInUser demoted = BRAND.organisation.anotherPerson(Role.BRAND_ADMIN);
         grant(ApiClient.of(demoted));
         BRAND.admin.post("people/" + demoted.accountId() + "/roles", Body.of("roles", List.of("BRAND_USER")));
         assertClosed(SUPPORT);
 
-        SignedIn disabled = BRAND.organisation.anotherPerson(Role.BRAND_ADMIN);
+        SignedInUser disabled = BRAND.organisation.anotherPerson(Role.BRAND_ADMIN);
         grant(ApiClient.of(disabled));
         for (String change : List.of("/disablings", "/enablings")) {
             assertThat(BRAND.admin

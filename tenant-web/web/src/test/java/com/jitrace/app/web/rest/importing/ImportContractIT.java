@@ -6,16 +6,16 @@ import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import com.jitrace.app.organisation.importing.DirectImportService;
-import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
+import com.jitrace.app.organisation.importing.ImportRowChange;
+import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
 import com.jitrace.app.organisation.importing.Importer;
-import com.jitrace.app.organisation.importing.RowChange;
-import com.jitrace.app.organisation.importing.RowChange.RowEffect;
-import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.NamedChoices;
-import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.CellValueKind;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.NamedColumnChoices;
 import com.jitrace.app.table.SaveResult;
-import com.jitrace.app.table.SheetFormat;
-import com.jitrace.app.table.ValueKind;
+import com.jitrace.app.table.SpreadsheetOutputFormat;
+import com.jitrace.app.table.VoidedRowMark;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -43,20 +43,20 @@ class ImportContractIT {
     private static final TestApplication APPLICATION = TestApplication.running();
 
     /** For each mark, columns that give it to the second row: the header, and the cells of both rows. */
-    private static final Map<RowMark, List<String>> MARKS = Map.ofEntries(
+    private static final Map<VoidedRowMark, List<String>> MARKS = Map.ofEntries(
             entry(
-                    RowMark.VOIDED,
+                    VoidedRowMark.VOIDED,
                     List.of("作废状态|未作废|已作废", "Remark||VOID - wrong address", "是否有效|是|否", "备注|不可作废|1月3日作废")),
-            entry(RowMark.CANCELLED, List.of("Cancelled at||2026-03-01 10:00")),
-            entry(RowMark.WITHDRAWN, List.of("Active|TRUE|FALSE")),
-            entry(RowMark.REJECTED, List.of("QA|合格|不合格")),
-            entry(RowMark.RETURNED, List.of("业务类别|销售出库|销售退货")),
-            entry(RowMark.USED, List.of("Times Used|0|1", "核销时间||2026-03-01")),
-            entry(RowMark.EXPIRED, List.of("Is expired|N|Y")),
-            entry(RowMark.OVERDUE, List.of("End|2099-01-01 00:00:00 -0400|2020-01-01 00:00:00 -0400")),
-            entry(RowMark.NEGATIVE, List.of("实发数量|1|-1", "Amount|9.90|(9.90)")),
-            entry(RowMark.MANY, List.of("Qty|1|3")),
-            entry(RowMark.UNKNOWN_STATUS, List.of("Order status|OK|on hold")));
+            entry(VoidedRowMark.CANCELLED, List.of("Cancelled at||2026-03-01 10:00")),
+            entry(VoidedRowMark.WITHDRAWN, List.of("Active|TRUE|FALSE")),
+            entry(VoidedRowMark.REJECTED, List.of("QA|合格|不合格")),
+            entry(VoidedRowMark.RETURNED, List.of("业务类别|销售出库|销售退货")),
+            entry(VoidedRowMark.USED, List.of("Times Used|0|1", "核销时间||2026-03-01")),
+            entry(VoidedRowMark.EXPIRED, List.of("Is expired|N|Y")),
+            entry(VoidedRowMark.OVERDUE, List.of("End|2099-01-01 00:00:00 -0400|2020-01-01 00:00:00 -0400")),
+            entry(VoidedRowMark.NEGATIVE, List.of("实发数量|1|-1", "Amount|9.90|(9.90)")),
+            entry(VoidedRowMark.MANY, List.of("Qty|1|3")),
+            entry(VoidedRowMark.UNKNOWN_STATUS, List.of("Order status|OK|on hold")));
 
     @TestFactory
     Stream<DynamicNode> eachImporter() {
@@ -69,7 +69,7 @@ class ImportContractIT {
     private static final class Contract {
         private final Importer importer;
         private final ImportSample sample;
-        private final FileCheck plain;
+        private final ImportFileCheck plain;
 
         Contract(Importer importer) {
             this.importer = importer;
@@ -93,9 +93,9 @@ class ImportContractIT {
         }
 
         private void formats() {
-            assertAsPlain(check(TestSheets.binaryWorkbook(sample.rows()), NamedChoices.NONE), "XLS");
-            for (SheetFormat format : SheetFormat.values()) {
-                assertAsPlain(check(TestSheets.written(format, sample.rows()), NamedChoices.NONE), format);
+            assertAsPlain(check(TestSheets.binaryWorkbook(sample.rows()), NamedColumnChoices.NONE), "XLS");
+            for (SpreadsheetOutputFormat format : SpreadsheetOutputFormat.values()) {
+                assertAsPlain(check(TestSheets.written(format, sample.rows()), NamedColumnChoices.NONE), format);
             }
         }
 
@@ -114,27 +114,35 @@ class ImportContractIT {
         }
 
         private void spellings() {
-            for (int column : columns(ValueKind.NEW_IDENTIFIER, ValueKind.IDENTIFIER, ValueKind.REFERENCE)) {
+            for (int column :
+                    columns(CellValueKind.NEW_IDENTIFIER, CellValueKind.IDENTIFIER, CellValueKind.REFERENCE)) {
                 assertAsPlain(check(changed(column, (row, cell) -> cell.isEmpty() ? "" : "'" + cell)), column);
             }
-            for (int column :
-                    columns(ValueKind.NEW_IDENTIFIER, ValueKind.IDENTIFIER, ValueKind.REFERENCE, ValueKind.CODE)) {
+            for (int column : columns(
+                    CellValueKind.NEW_IDENTIFIER,
+                    CellValueKind.IDENTIFIER,
+                    CellValueKind.REFERENCE,
+                    CellValueKind.CODE)) {
                 assertAsPlain(check(changed(column, (row, cell) -> inFullWidth(cell))), column);
             }
         }
 
         private void damages() {
-            for (int column :
-                    columns(ValueKind.NEW_IDENTIFIER, ValueKind.IDENTIFIER, ValueKind.REFERENCE, ValueKind.CODE)) {
+            for (int column : columns(
+                    CellValueKind.NEW_IDENTIFIER,
+                    CellValueKind.IDENTIFIER,
+                    CellValueKind.REFERENCE,
+                    CellValueKind.CODE)) {
                 for (String cell : List.of("8.61357E+19", "86135729044183600000")) {
                     List<List<String>> rows = changed(column, (row, old) -> row == 2 ? cell : old);
-                    FileCheck check = check(TestSheets.binaryWorkbook(rows, "[0-9]{20}"), NamedChoices.NONE);
+                    ImportFileCheck check =
+                            check(TestSheets.binaryWorkbook(rows, "[0-9]{20}"), NamedColumnChoices.NONE);
                     assertThat(check.shown().toString()).as("column " + column).doesNotContain("61357");
                     assertThat(check.isGood() && check.notes().equals(plain.notes()))
                             .isFalse();
                 }
             }
-            for (int column : columns(ValueKind.NEW_IDENTIFIER, ValueKind.IDENTIFIER, ValueKind.CODE)) {
+            for (int column : columns(CellValueKind.NEW_IDENTIFIER, CellValueKind.IDENTIFIER, CellValueKind.CODE)) {
                 assertThat(check(changed(column, (row, cell) -> row == 2 ? "A1001, A1002" : cell))
                                 .faultyRows())
                         .as("column " + column)
@@ -143,9 +151,10 @@ class ImportContractIT {
         }
 
         private void amounts() {
-            for (int column : columns(ValueKind.NEW_IDENTIFIER, ValueKind.IDENTIFIER, ValueKind.REFERENCE)) {
+            for (int column :
+                    columns(CellValueKind.NEW_IDENTIFIER, CellValueKind.IDENTIFIER, CellValueKind.REFERENCE)) {
                 for (String cell : List.of("814711.0", "814,711")) {
-                    FileCheck check = check(changed(column, (row, old) -> row == 2 ? cell : old));
+                    ImportFileCheck check = check(changed(column, (row, old) -> row == 2 ? cell : old));
                     assertThat(check.isGood() && check.notes().equals(plain.notes()))
                             .as("%s in column %d", cell, column)
                             .isFalse();
@@ -154,9 +163,10 @@ class ImportContractIT {
         }
 
         private void rivals() {
-            for (int column : columns(ValueKind.NEW_IDENTIFIER, ValueKind.CODE, ValueKind.DAY, ValueKind.PLACE)) {
+            for (int column :
+                    columns(CellValueKind.NEW_IDENTIFIER, CellValueKind.CODE, CellValueKind.DAY, CellValueKind.PLACE)) {
                 List<List<String>> rows = changed(column, (row, cell) -> String.valueOf(row));
-                FileCheck check = check(with(
+                ImportFileCheck check = check(with(
                         rows,
                         List.of(
                                 field(column).label().chinese(),
@@ -169,14 +179,14 @@ class ImportContractIT {
         }
 
         private void marks() {
-            Set<RowMark> marks = importer.marks(plain.file(), sample.options());
-            assertThat(marks).containsAnyOf(RowMark.VOIDED, RowMark.NEGATIVE);
+            Set<VoidedRowMark> marks = importer.marks(plain.file(), sample.options());
+            assertThat(marks).containsAnyOf(VoidedRowMark.VOIDED, VoidedRowMark.NEGATIVE);
             for (String marking : marks.stream()
                     .flatMap(mark -> Objects.requireNonNull(MARKS.get(mark)).stream())
                     .toList()) {
                 List<String> column = List.of(marking.split("\\|", -1));
-                byte[] file = TestSheets.written(SheetFormat.CSV, with(sample.rows(), column));
-                FileCheck check = check(file, NamedChoices.NONE);
+                byte[] file = TestSheets.written(SpreadsheetOutputFormat.CSV, with(sample.rows(), column));
+                ImportFileCheck check = check(file, NamedColumnChoices.NONE);
                 assertThat(check.isGood()).as(marking).isFalse();
                 if (check.file().fieldOf(sample.rows().getFirst().size()).isEmpty()) {
                     assertAnswered(check, file, List.of(column.getFirst()));
@@ -184,13 +194,13 @@ class ImportContractIT {
             }
         }
 
-        private void assertAnswered(FileCheck asked, byte[] file, List<String> header) {
+        private void assertAnswered(ImportFileCheck asked, byte[] file, List<String> header) {
             assertThat(asked.faults())
                     .singleElement()
                     .satisfies(fault ->
                             assertThat(fault.in(Texts.in(Language.ENGLISH))).contains("ignore=" + header.getFirst()));
-            assertAsPlain(check(file, new NamedChoices(List.of(), header, List.of(), List.of())), header);
-            FileCheck skipped = check(file, new NamedChoices(List.of(), List.of(), List.of(), header));
+            assertAsPlain(check(file, new NamedColumnChoices(List.of(), header, List.of(), List.of())), header);
+            ImportFileCheck skipped = check(file, new NamedColumnChoices(List.of(), List.of(), List.of(), header));
             assertThat(changes(skipped))
                     .as(header.getFirst())
                     .isEqualTo(changes(plain).subList(0, 1));
@@ -211,17 +221,17 @@ class ImportContractIT {
                 assertThat(asSender(() -> APPLICATION
                                         .the(DirectImportService.class)
                                         .take(
-                                                request(NamedChoices.NONE),
-                                                TestSheets.written(SheetFormat.CSV, sample.rows()),
+                                                request(NamedColumnChoices.NONE),
+                                                TestSheets.written(SpreadsheetOutputFormat.CSV, sample.rows()),
                                                 2))
                                 .outcome())
                         .isInstanceOf(SaveResult.Stored.class);
                 APPLICATION.settleAndPublish();
-                Language.CONSOLE.forEach(language -> Stream.of(SheetFormat.values())
+                Language.CONSOLE.forEach(language -> Stream.of(SpreadsheetOutputFormat.values())
                         .forEach(format -> {
-                            FileCheck back = check(
+                            ImportFileCheck back = check(
                                     asSender(() -> TestListExport.of(list.facelet(), list.id(), language, format)),
-                                    NamedChoices.NONE);
+                                    NamedColumnChoices.NONE);
                             assertThat(back.faults())
                                     .as(language + " " + format)
                                     .isEmpty();
@@ -233,14 +243,14 @@ class ImportContractIT {
             });
         }
 
-        private FileField field(int column) {
+        private ImportField field(int column) {
             return plain.file().fields().stream()
                     .filter(field -> plain.file().column(field.id()) == column)
                     .findFirst()
                     .orElseThrow();
         }
 
-        private List<Integer> columns(ValueKind... kinds) {
+        private List<Integer> columns(CellValueKind... kinds) {
             return plain.file().columns().values().stream()
                     .filter(column -> List.of(kinds).contains(plain.file().kindOf(field(column))))
                     .toList();
@@ -256,22 +266,22 @@ class ImportContractIT {
             return rows;
         }
 
-        private void assertAsPlain(FileCheck check, Object variant) {
+        private void assertAsPlain(ImportFileCheck check, Object variant) {
             assertThat(check.faults()).as("%s", variant).isEmpty();
             assertThat(changes(check)).as("%s", variant).isEqualTo(changes(plain));
         }
 
-        private FileCheck check(List<List<String>> rows) {
-            return check(TestSheets.written(SheetFormat.CSV, rows), NamedChoices.NONE);
+        private ImportFileCheck check(List<List<String>> rows) {
+            return check(TestSheets.written(SpreadsheetOutputFormat.CSV, rows), NamedColumnChoices.NONE);
         }
 
-        private FileCheck check(byte[] file, NamedChoices choices) {
+        private ImportFileCheck check(byte[] file, NamedColumnChoices choices) {
             return asSender(() -> APPLICATION
                     .the(DirectImportService.class)
-                    .dryRun(request(choices), file, new FileCheck.Window(0, 100)));
+                    .dryRun(request(choices), file, new ImportFileCheck.Window(0, 100)));
         }
 
-        private DirectImportService.FileRequest request(NamedChoices choices) {
+        private DirectImportService.FileRequest request(NamedColumnChoices choices) {
             return new DirectImportService.FileRequest(importer.kind(), sample.options(), choices);
         }
 
@@ -280,10 +290,10 @@ class ImportContractIT {
         }
     }
 
-    private static List<RowChange> changes(FileCheck check) {
+    private static List<ImportRowChange> changes(ImportFileCheck check) {
         return check.shown().stream()
                 .filter(row -> row.effect() == RowEffect.ADD || row.effect() == RowEffect.CHANGE)
-                .map(FileCheck.ShownRow::change)
+                .map(ImportFileCheck.ShownRow::change)
                 .toList();
     }
 

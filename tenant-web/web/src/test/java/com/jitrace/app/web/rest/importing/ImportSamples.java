@@ -1,14 +1,14 @@
 package com.jitrace.app.web.rest.importing;
 
 import com.jitrace.app.consumer.campaign.VoucherImporter;
-import com.jitrace.app.goods.adoption.SerialForm;
 import com.jitrace.app.goods.adoption.SerialImporter;
+import com.jitrace.app.goods.adoption.SerialListOptions;
 import com.jitrace.app.goods.catalogue.CatalogueImporter;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.TranslationImporter;
 import com.jitrace.app.goods.fileimport.MovementImporter;
 import com.jitrace.app.goods.lot.LotImporter;
-import com.jitrace.app.goods.media.FileArchive;
+import com.jitrace.app.goods.media.UploadedZip;
 import com.jitrace.app.goods.packing.LineImporter;
 import com.jitrace.app.goods.printing.CodeOrderImporter;
 import com.jitrace.app.goods.printing.WasteImporter;
@@ -75,7 +75,7 @@ final class ImportSamples {
                     case SerialImporter.KIND ->
                         ImportSample.of(
                                 BRAND,
-                                SerialImporter.options(BRAND.gtin("Kettle"), new SerialForm(true, false)),
+                                SerialImporter.options(BRAND.gtin("Kettle"), new SerialListOptions(true, false)),
                                 "serial",
                                 "K7Q2M9",
                                 "0038815");
@@ -109,7 +109,7 @@ final class ImportSamples {
                                 issued(),
                                 AttachmentImporter.options("", "certificate")
                                         .with(
-                                                FileArchive.OPTION,
+                                                UploadedZip.OPTION,
                                                 SampleFiles.archive(
                                                         BRAND.admin, Map.of("a.pdf", SampleFiles.document("a")))),
                                 "file",

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.importing;
 
-import com.jitrace.app.table.SheetFormat;
+import com.jitrace.app.table.SpreadsheetOutputFormat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,7 +15,7 @@ final class TestSheets {
     private TestSheets() {}
 
     /** As JiTrace's exports are written. */
-    static byte[] written(SheetFormat format, List<List<String>> rows) {
+    static byte[] written(SpreadsheetOutputFormat format, List<List<String>> rows) {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         try {
             format.write(file, "Sheet", rows.getFirst(), rows.listIterator(1));

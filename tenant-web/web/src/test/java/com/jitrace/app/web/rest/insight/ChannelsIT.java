@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.flow.ChannelExportService;
 import com.jitrace.app.channel.flow.ChannelFilter;
-import com.jitrace.app.channel.flow.ChannelTable;
+import com.jitrace.app.channel.flow.ChannelTableKind;
 import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictService;
@@ -148,16 +148,16 @@ class ChannelsIT {
 
     @Test
     void theFilesHaveTheSameFiguresAndNamesStayText() {
-        assertThat(csv(ChannelTable.PARTNERS, Language.ENGLISH).get(1))
+        assertThat(csv(ChannelTableKind.PARTNERS, Language.ENGLISH).get(1))
                 .startsWith("\"'" + WEST.organisation.name().replace("\"", "\"\"")
                         + "\",6,1,7,86,\"Guangdong, China; Beijing, China\",");
-        assertThat(csv(ChannelTable.PLACES, Language.ENGLISH))
+        assertThat(csv(ChannelTableKind.PLACES, Language.ENGLISH))
                 .startsWith(
                         "\uFEFFRegion,Region code,Checks,Place named,Place guessed,Items outside their territory,Of them by a guess",
                         "\"Guangdong, China\",CN-GD,8,7,1,6,1")
                 .contains("Place unknown,\"\",1,0,0,0,0");
-        assertThat(csv(ChannelTable.FLOWS, Language.CHINESE).get(1)).matches(".*四川.*,CN-SC,.*广东.*,CN-GD,6,1");
-        assertThat(csv(ChannelTable.DAYS, Language.ENGLISH))
+        assertThat(csv(ChannelTableKind.FLOWS, Language.CHINESE).get(1)).matches(".*四川.*,CN-SC,.*广东.*,CN-GD,6,1");
+        assertThat(csv(ChannelTableKind.DAYS, Language.ENGLISH))
                 .hasSize(31)
                 .last()
                 .asString()
@@ -225,7 +225,7 @@ class ChannelsIT {
                 .toList();
     }
 
-    private static List<String> csv(ChannelTable table, Language language) {
+    private static List<String> csv(ChannelTableKind table, Language language) {
         ChannelFilter all = new ChannelFilter(ChannelFilter.USUAL_DAYS, "", "", "");
         return BRAND.organisation
                 .as(

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.testing.TestApplication;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -112,7 +112,8 @@ class BoughtPartsIT {
         assertThat(pumps.verdict(0).toString())
                 .contains("A supplier has reported a possible fault", "\"suppliersNotice\":true", "status.part-held");
 
-        ItemNumbers motor = ItemNumbers.read(toPumps.standIn(motors.code(0))).orElseThrow();
+        ItemNumberRange motor =
+                ItemNumberRange.read(toPumps.standIn(motors.code(0))).orElseThrow();
         PUMPS.admin
                 .post(
                         "holds",

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.rules.ReferenceWork;
@@ -41,7 +41,9 @@ class LargeTiersIT {
             System.out.printf("%,d items supplied in %.1f s%n", ITEMS, (System.nanoTime() - begun) / 1e9);
             goods = buildIn(
                     line,
-                    ItemNumbers.read(line.standIn(goods.code(0))).orElseThrow().ref());
+                    ItemNumberRange.read(line.standIn(goods.code(0)))
+                            .orElseThrow()
+                            .ref());
             lines.add(line);
         }
 

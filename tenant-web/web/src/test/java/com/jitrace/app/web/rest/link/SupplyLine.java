@@ -7,7 +7,7 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -188,16 +188,16 @@ public record SupplyLine(ApiClient sender, TestBrand customer, String party, Str
     Set<String> held() {
         return customer.admin.list("holds").stream()
                 .flatMap(hold ->
-                        each(new ItemNumbers(hold.getString("target"), hold.getInt("first"), hold.getInt("last"))))
+                        each(new ItemNumberRange(hold.getString("target"), hold.getInt("first"), hold.getInt("last"))))
                 .collect(Collectors.toSet());
     }
 
     private Stream<String> itemsOf(JsonObject notice) {
         return notice.getJsonArray("items").getValuesAs(JsonString::getString).stream()
-                .flatMap(name -> each(ItemNumbers.read(name).orElseThrow()));
+                .flatMap(name -> each(ItemNumberRange.read(name).orElseThrow()));
     }
 
-    private Stream<String> each(ItemNumbers items) {
+    private Stream<String> each(ItemNumberRange items) {
         return APPLICATION
                 .the(CodeLookup.class)
                 .findBatch(items.ref())

@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.supply.hold.StandardWords;
+import com.jitrace.app.supply.hold.StandardHoldReasons;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.testing.Crash;
 import com.jitrace.app.testing.TestApplication;
@@ -38,7 +38,10 @@ class TierLivesIT {
     private static final int STEPS = 30;
     private static final int ITEMS = 3;
     private static final Set<String> CRASHING = Set.of(
-            "SupplyWorker.takeTurn", "SupplyWarningListener.handle", "SupplyReturnListener.handle", "SupplierSheetListener.handle");
+            "SupplyWorker.takeTurn",
+            "SupplyWarningListener.handle",
+            "SupplyReturnListener.handle",
+            "SupplierSheetListener.handle");
 
     private final List<TestBrand> brands =
             Stream.of("North", "East", "South", "West").map(TestBrand::fresh).toList();
@@ -193,7 +196,7 @@ class TierLivesIT {
             customer.record("receipts", codes);
             things.forEach(thing -> thing.suppliedBy = Optional.of(line));
             customer.list("holds").stream()
-                    .filter(hold -> hold.getString("reason").equals(StandardWords.SENT_BACK_BEFORE.stored()))
+                    .filter(hold -> hold.getString("reason").equals(StandardHoldReasons.SENT_BACK_BEFORE.stored()))
                     .forEach(hold -> customer.post("holds/" + hold.getString("id") + "/lifts", Body.EMPTY)
                             .expect(204));
         }

@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.partner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.scananalysis.ItemWay;
+import com.jitrace.app.consumer.scananalysis.ItemExpectedLocation;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.arrival.DeliveryConfirmationService;
@@ -242,7 +242,7 @@ class TerritoriesIT {
         ADMIN.record("shipments", bottles.items(item, item).and("to", party).in("CN-SC"));
     }
 
-    private ItemWay way(int item) {
+    private ItemExpectedLocation way(int item) {
         return APPLICATION
                 .the(VerdictService.class)
                 .look(bottles.code(item))
@@ -252,9 +252,9 @@ class TerritoriesIT {
     }
 
     private List<String> fitting(int item, String... typed) {
-        ItemWay way = way(item);
+        ItemExpectedLocation way = way(item);
         return Stream.of(typed)
-                .filter(area -> way.fit(CheckLocation.named(area)) == ItemWay.Fit.INSIDE)
+                .filter(area -> way.fit(CheckLocation.named(area)) == ItemExpectedLocation.Fit.INSIDE)
                 .toList();
     }
 

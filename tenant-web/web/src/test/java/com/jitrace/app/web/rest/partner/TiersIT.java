@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.InvitationService;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -55,7 +55,7 @@ class TiersIT {
                 join(ADMIN.send("POST", "tiers/" + party + "/links").expect(200).object()));
         ADMIN.send("POST", "tiers/" + party + "/links").expect(404);
         assertThat(dealer.list("sites")).hasSize(SHOPS / 2);
-        SignedIn clerk = join(dealer.post(
+        SignedInUser clerk = join(dealer.post(
                         "people/invitations",
                         Body.of("login", "till@tiers.example")
                                 .and("name", "Till")
@@ -176,7 +176,7 @@ class TiersIT {
         return new Member(admitted.getString("party"), ApiClient.of(join(admitted)));
     }
 
-    private static SignedIn join(JsonObject link) {
+    private static SignedInUser join(JsonObject link) {
         InvitationService.Acceptance joined =
                 APPLICATION.the(InvitationService.class).accept(link.getString("token"), "tea from the seventh hill");
         return APPLICATION

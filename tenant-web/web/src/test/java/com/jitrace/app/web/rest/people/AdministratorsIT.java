@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.organisation.account.Invitee;
 import com.jitrace.app.organisation.account.PasswordLinkService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestPeople;
@@ -22,24 +22,24 @@ import org.junit.jupiter.api.Test;
 class AdministratorsIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private final TestOrganisation partner = TestOrganisation.partner(APPLICATION, "Led");
-    private final SignedIn founder = partner.person(Role.DISTRIBUTOR);
-    private final SignedIn clerk = partner.person(Role.CLERK);
+    private final SignedInUser founder = partner.person(Role.DISTRIBUTOR);
+    private final SignedInUser clerk = partner.person(Role.CLERK);
 
     @Test
     void anOperatorsLinkNeedsASecondOperatorIfThereIsOneAndIsToldToAll() {
         // operators in an organisation of their own, because other tests add to the usual one
         TestOrganisation operators = TestOrganisation.partner(APPLICATION, "Operating");
-        SignedIn first = operators.anotherPerson(Role.OPERATOR);
+        SignedInUser first = operators.anotherPerson(Role.OPERATOR);
         ApiClient asker = ApiClient.of(first);
         String path = "password-links/organisations/" + partner.id();
         assertThat(opens(asker.send("POST", path))).as("the only operator").isTrue();
         assertThat(TestPeople.news(clerk)).singleElement().asString().startsWith("security.operator-link");
 
-        SignedIn second = operators.anotherPerson(Role.OPERATOR);
+        SignedInUser second = operators.anotherPerson(Role.OPERATOR);
         asker.send("POST", "people/" + second.accountId() + "/disablings").expect(204);
         Reply link = asker.send("POST", path);
         assertThat(link.object().getBoolean("pending")).isTrue();
-        SignedIn invited = TestPeople.join(APPLICATION
+        SignedInUser invited = TestPeople.join(APPLICATION
                 .the(InvitationService.class)
                 .invite(
                         operators.id(),

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.PasswordLinkService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestPeople;
@@ -20,13 +20,13 @@ import org.junit.jupiter.api.Test;
 class CredentialsIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestBrand BRAND = TestBrand.fresh("Credentials");
-    private static final SignedIn OPERATOR =
+    private static final SignedInUser OPERATOR =
             TestOrganisation.operator(APPLICATION).person(Role.OPERATOR);
     private static final PasswordLinkService LINKS = APPLICATION.the(PasswordLinkService.class);
     private static final String ADDRESS = "198.51.100.62";
     private static final String NEW_PASSWORD = "a lamp beside seven rivers";
 
-    private final SignedIn colleague = BRAND.organisation.anotherPerson(Role.BRAND_USER);
+    private final SignedInUser colleague = BRAND.organisation.anotherPerson(Role.BRAND_USER);
     private final String login = APPLICATION.the(AccountService.class).login(colleague.accountId());
 
     @Test
@@ -103,7 +103,7 @@ class CredentialsIT {
         reader.get("products").expect(401);
     }
 
-    private static Reply link(ApiClient asker, SignedIn person) {
+    private static Reply link(ApiClient asker, SignedInUser person) {
         return asker.send("POST", "password-links/accounts/" + person.accountId());
     }
 

@@ -7,7 +7,7 @@ import com.jitrace.app.exchange.route.RouteRepository;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.table.TableKind;
+import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.Batch;
@@ -165,7 +165,7 @@ class FolderRoutesIT {
                 "FOLDER",
                 Body.of("table", "stock").and("format", "xlsx"))) {
             route.runToEnd();
-            assertThat(new TableKind(1 << 20, 10, 10, "gtin"::equals, cell -> false)
+            assertThat(new ImportTableLimits(1 << 20, 10, 10, "gtin"::equals, cell -> false)
                             .read(Files.readAllBytes(route.folder().only("out", ".xlsx")))
                             .rows())
                     .containsExactly(List.of(

@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.site;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.web.publicpage.DetailsSection;
 import com.jitrace.app.web.publicpage.ShownItems;
 import com.jitrace.app.web.testing.ApiClient;
@@ -74,7 +74,7 @@ class SitesIT {
     @Test
     void aClerkSellsByOneScanWhileHisShopIsOpen() {
         DEALER.holds(tea.all());
-        SignedIn person = DEALER.organisation.anotherPerson(Role.CLERK);
+        SignedInUser person = DEALER.organisation.anotherPerson(Role.CLERK);
         ApiClient clerk = ApiClient.of(person);
         assertThat(clerk.post("till/sales", Body.codes(tea.code(0))).faults()).containsExactly("till.no-shop");
         String shop = add(DEALER.distributor, "Weser shop", "SHOP", "Bremen");
@@ -94,7 +94,7 @@ class SitesIT {
 
     @Test
     void goodsMoveBetweenSitesAndTheirStaffNamesNoPlace() {
-        SignedIn person = BRAND.organisation.anotherPerson(Role.BRAND_USER);
+        SignedInUser person = BRAND.organisation.anotherPerson(Role.BRAND_USER);
         String depot = add(ADMIN, "Depot", "WAREHOUSE", "Bayern");
         String outlet = add(ADMIN, "Outlet", "SHOP", "Sachsen");
         ADMIN.post("sites/staff", Body.of("account", person.accountId()).and("site", outlet))

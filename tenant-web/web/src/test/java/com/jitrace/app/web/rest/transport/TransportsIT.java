@@ -6,7 +6,7 @@ import static com.jitrace.app.web.rest.transport.TestTransport.point;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -288,7 +288,7 @@ class TransportsIT {
 
     @Test
     void aLinkEndsForGoodWhenItsAccountIsDisabled() {
-        SignedIn dispatcher = BRAND.organisation.anotherPerson(Role.BRAND_USER);
+        SignedInUser dispatcher = BRAND.organisation.anotherPerson(Role.BRAND_USER);
         String link = transport.link(ApiClient.of(dispatcher));
         drive(link).expect(200);
 
@@ -301,7 +301,7 @@ class TransportsIT {
 
     @Test
     void aLinkEndsWithTheRoleThatMadeIt() {
-        SignedIn dispatcher = BRAND.organisation.anotherPerson(Role.BRAND_USER);
+        SignedInUser dispatcher = BRAND.organisation.anotherPerson(Role.BRAND_USER);
         String link = transport.link(ApiClient.of(dispatcher));
         SENDER.post("people/" + dispatcher.accountId() + "/roles", Body.of("roles", List.of("CLERK")))
                 .expect(204);

@@ -1,0 +1,128 @@
+package com.jitrace.app.channel.casefacts;
+
+import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.channel.alert.AlertFinding;
+import com.jitrace.app.consumer.scananalysis.CheckConcern;
+import com.jitrace.app.consumer.scananalysis.DiversionDestinationQueries;
+import com.jitrace.app.consumer.scananalysis.SightingRepository;
+import com.jitrace.app.goods.arrival.DeliveryStateQueries;
+import com.jitrace.app.goods.mark.GoodsMarkRepository;
+import com.jitrace.app.goods.transport.TransportRepository;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ForeignReturnQueries;
+import com.jitrace.app.sync.readmodel.PartnerStockQueries;
+import com.jitrace.app.sync.readmodel.StockQueries;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+
+/** Says in SQL which items an alert is about. */
+@Dependent
+class AlertItemRangeQueries {
+    private static final String HOLDER = "IF(a.withheld_partner = '', a.partner, a.withheld_partner)";
+
+    private final DeliveryStateQueries.Factory arrivalQueriesFactory;
+
+    @Inject
+    AlertItemRangeQueries(DeliveryStateQueries.Factory arrivalQueriesFactory) {
+        this.arrivalQueriesFactory = arrivalQueriesFactory;
+    }
+
+    /** A query with the columns ref, first_index, last_index, places (as {@link CheckPlace} stores them) and holder. Its rows may overlap. */
+    Sql of(Alert alert, long now) {
+        AlertFinding finding = alert.finding();
+        AlertFinding.Goods goods = finding.goods();
+        Sql item = Sql.of(
+                "SELECT ref, item_index AS first_index, item_index AS last_index, places, " + HOLDER
+                        + " AS holder FROM alert a WHERE id = ? AND item_index >= 0",
+                alert.id());
+        return switch (finding.kind()) {
+            case TAG,
+                    PART_TWICE,
+                    COPY,
+                    CHECKS_AFTER_SALE,
+                    FAR_REGISTRATION,
+                    FAR_CHECK_REGISTRATION,
+                    UNRELEASED_REGISTRATION -> item;
+            case DIVERSION -> sighted(CheckConcern.OUTSIDE, diverted(alert));
+            case SALES_ABROAD -> sighted(CheckConcern.SOLD, ofPartner(alert).andIf(true, "abroad"));
+            case LOST_GOODS_CHECKED ->
+                sighted(
+                        CheckConcern.LOST,
+                        SightingRepository.among(GoodsMarkRepository.lostItems(Long.parseLong(finding.subject()))));
+            case LOST_GOODS_RECORDED ->
+                StockQueries.handledAmong(GoodsMarkRepository.lostItems(Long.parseLong(finding.subject())));
+            case TEST_PURCHASE, SHOP_VISIT -> SellerVisitItemQueries.of(alert);
+            case MISSING_GOODS_CHECKED -> sighted(CheckConcern.MISSING, ofLot(finding));
+            case ENDED_PARTNER -> sighted(CheckConcern.ENDED_PARTNER, ofLot(finding));
+            case UNRELEASED_GOODS_CHECKED -> sighted(CheckConcern.NOT_RELEASED, Sql.of("ref = ?", goods.ref()));
+            case CANCELLED_GOODS_CHECKED -> sighted(CheckConcern.CANCELLED, Sql.of("ref = ?", goods.ref()));
+            case REFUSED_ATTEMPT ->
+                Sql.of(
+                        "SELECT ref, first_index, last_index, place AS places, holder FROM refused_attempt WHERE party = ? AND ref = ?",
+                        finding.partner(),
+                        goods.ref());
+            case FOREIGN_RETURN -> ForeignReturnQueries.of(finding.partner(), goods.ref());
+            case IMPLAUSIBLE_WAY -> TransportRepository.goodsOf(finding.subject());
+            case NOT_ARRIVED ->
+                Sql.of(
+                        "SELECT ref, first_index, last_index, '' AS places, receiver AS holder FROM delivery_report"
+                                + " WHERE kind = 'MISSING' AND ended = '' AND receiver = ? AND ref = ?",
+                        finding.partner(),
+                        goods.ref());
+            case LATE_SHIPMENT ->
+                Sql.of(
+                        "SELECT h.ref, h.first_index, h.last_index, '' AS places, h.addressee AS holder FROM (?) h WHERE ?",
+                        PartnerStockQueries.runsExpectedBy(finding.partner(), goods.ref()),
+                        arrivalQueriesFactory.create("h", now).isLate());
+            case CONSUMER_REPORT ->
+                Sql.of(
+                        "SELECT p.ref, p.item_index AS first_index, p.item_index AS last_index, GROUP_CONCAT(DISTINCT p.region SEPARATOR ' ') AS places,"
+                                + " MAX(" + HOLDER
+                                + ") AS holder FROM alert a JOIN case_report c ON c.alert_id = a.id AND c.raised JOIN problem_report p ON p.id = c.report_id"
+                                + " WHERE a.id = ? AND p.ref <> '' GROUP BY p.ref, p.item_index",
+                        alert.id());
+        };
+    }
+
+    private static Sql diverted(Alert alert) {
+        AlertFinding finding = alert.finding();
+        if (finding.destination().isEmpty()) {
+            return finding.isOfPartner() ? ofPartner(alert) : ofLot(finding);
+        }
+        boolean oneLot =
+                !finding.goods().lot().isEmpty() || !finding.goods().ref().isEmpty();
+        return (oneLot ? ofLot(finding) : ofPartner(alert))
+                .andIf(
+                        true,
+                        "?",
+                        DiversionDestinationQueries.in(
+                                List.of(finding.destination().get())));
+    }
+
+    private static Sql ofPartner(Alert alert) {
+        return Sql.of(
+                "holder = ? AND epoch_day >= ?",
+                alert.finding().partner(),
+                Duration.ofMillis(alert.openedAt())
+                        .minus(AlertFinding.PARTNER_PERIOD)
+                        .toDays());
+    }
+
+    private static Sql ofLot(AlertFinding finding) {
+        AlertFinding.Goods goods = finding.goods();
+        return Sql.of("holder = ? AND product_id = ? AND lot = ?", finding.partner(), goods.productId(), goods.lot())
+                .andIf(!goods.ref().isEmpty(), "ref = ?", goods.ref());
+    }
+
+    private static Sql sighted(CheckConcern concern, Sql goods) {
+        return Sql.of(
+                "SELECT ref, item_index AS first_index, item_index AS last_index,"
+                        + " GROUP_CONCAT(DISTINCT CONCAT(" + SightingRepository.AREA
+                        + ", IF(guessed, '~', '')) SEPARATOR ' ') AS places, holder FROM item_sighting"
+                        + " WHERE concern = ? AND ? GROUP BY ref, item_index, holder",
+                concern.name(),
+                goods);
+    }
+}

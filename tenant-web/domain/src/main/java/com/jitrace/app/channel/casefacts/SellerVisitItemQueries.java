@@ -1,0 +1,54 @@
+package com.jitrace.app.channel.casefacts;
+
+import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.consumer.scananalysis.CheckedItem;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.hibernate.Session;
+
+/** The items that a person of the brand bought or scanned at a seller, in the caller's transaction on the brand's database. */
+@Dependent
+public class SellerVisitItemQueries {
+    private final Session session;
+    private final CaseItemLineQueries caseItemLineQueries;
+
+    @Inject
+    SellerVisitItemQueries(Session session, CaseItemLineQueries caseItemLineQueries) {
+        this.session = session;
+        this.caseItemLineQueries = caseItemLineQueries;
+    }
+
+    /** How the item came to its holder. */
+    public CaseItemLine line(CheckedItem item) {
+        return caseItemLineQueries
+                .of(
+                        List.of(new CaseItemLineQueries.Stretch(
+                                item.ref(),
+                                item.index(),
+                                item.index(),
+                                List.of(),
+                                item.way().holder())),
+                        "")
+                .getFirst();
+    }
+
+    public void add(long alert, List<CheckedItem> items) {
+        Sql.insert(
+                session,
+                "INSERT INTO case_item (alert_id, ref, item_index, holder)",
+                items.stream()
+                        .map(item -> List.of(
+                                alert, item.ref(), item.index(), item.way().holder()))
+                        .toList(),
+                "");
+    }
+
+    static Sql of(Alert alert) {
+        return Sql.of(
+                "SELECT ref, item_index AS first_index, item_index AS last_index, ? AS places, holder FROM case_item WHERE alert_id = ?",
+                String.join(" ", alert.finding().extent().places()),
+                alert.id());
+    }
+}

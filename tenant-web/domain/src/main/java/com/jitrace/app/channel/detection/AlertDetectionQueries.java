@@ -1,0 +1,153 @@
+package com.jitrace.app.channel.detection;
+
+import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.channel.alert.AlertFinding;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.channel.alert.AlertStrength;
+import com.jitrace.app.consumer.scananalysis.SightingRepository;
+import com.jitrace.app.goods.arrival.DeliveryStateQueries;
+import com.jitrace.app.goods.mark.GoodsMarkRepository;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.upkeep.ScheduledTask;
+import com.jitrace.app.sync.readmodel.ForeignReturnQueries;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.PartnerStockQueries;
+import com.jitrace.app.sync.readmodel.StockQueries;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import org.hibernate.Session;
+
+/** Finds the sightings, deliveries and returns from which alerts are made. */
+@Dependent
+class AlertDetectionQueries {
+    private static final int STRONG_FROM_MISSING_ITEMS = 100;
+
+    record ReturnedItems(ItemSet.Stretch items, String place, long leaf) {}
+
+    record HandledItems(String ref, int firstIndex, int lastIndex, String places, String holder) {}
+
+    /** Product and batch are "" if there are several. */
+    record LateGoods(String addressee, long decidedAt, String productId, String ref, long since, long due, int items) {}
+
+    private final Session session;
+    private final AlertRepository alertRepository;
+    private final SightingRepository.Factory sightingRepositoryFactory;
+    private final DeliveryStateQueries.Factory arrivalQueriesFactory;
+
+    @Inject
+    AlertDetectionQueries(
+            Session session,
+            AlertRepository alertRepository,
+            SightingRepository.Factory sightingRepositoryFactory,
+            DeliveryStateQueries.Factory arrivalQueriesFactory) {
+        this.session = session;
+        this.alertRepository = alertRepository;
+        this.sightingRepositoryFactory = sightingRepositoryFactory;
+        this.arrivalQueriesFactory = arrivalQueriesFactory;
+    }
+
+    /** Only a brand has batches, so a partner that sent goods gets no finding. */
+    List<AlertFinding> missingDeliveries() {
+        return Sql.of(
+                        "SELECT d.receiver, d.ref, b.product_id, MIN(d.reported_at) AS subject, SUM(d.last_index - d.first_index + 1) AS strength, COUNT(*)"
+                                + " AS number FROM delivery_report d JOIN code_batch b ON b.ref = d.ref WHERE d.ended = '' AND d.kind = 'MISSING' AND d.by_us"
+                                + " GROUP BY d.receiver, d.ref, b.product_id")
+                .list(
+                        session,
+                        row -> new AlertFinding(
+                                AlertKind.NOT_ARRIVED,
+                                // the time tells a later report from one that was decided
+                                String.join(
+                                        " ", row.getString("receiver"), row.getString("ref"), row.getString("subject")),
+                                row.getInt("strength") >= STRONG_FROM_MISSING_ITEMS
+                                        ? AlertStrength.STRONG
+                                        : AlertStrength.MEDIUM,
+                                row.getString("receiver"),
+                                new AlertFinding.Goods(row.getString("product_id"), "", row.getString("ref"), -1),
+                                new AlertFinding.Extent(row.getInt("strength"), 1, List.of()),
+                                List.of(new AlertFinding.Reason("missing-parts", row.getInt("number")))));
+    }
+
+    SightingRepository sightingsOf(SightingRepository.PartnerLot lot) {
+        return sightingRepositoryFactory.create(lot.condition());
+    }
+
+    SightingRepository sightingsOfLostGoods() {
+        return sightingRepositoryFactory.create(SightingRepository.among(GoodsMarkRepository.lostItems()));
+    }
+
+    List<Alert> openAlertsOfTesters() {
+        return alertRepository.open(Sql.of(
+                "a.kind IN (?) AND ?",
+                List.of(AlertKind.COPY.name(), AlertKind.CHECKS_AFTER_SALE.name()),
+                GoodsMarkRepository.isTester("a")));
+    }
+
+    SightingRepository sightingsSince(String party, long from) {
+        return sightingRepositoryFactory.create(Sql.of(
+                "holder = ? AND epoch_day >= ?", party, Duration.ofMillis(from).toDays()));
+    }
+
+    List<Alert> openDiversions() {
+        return alertRepository.open(Sql.of("a.kind = ?", AlertKind.DIVERSION.name()));
+    }
+
+    List<ReturnedItems> foreignReturns(String party, String ref) {
+        return ForeignReturnQueries.of(party, ref)
+                .list(
+                        session,
+                        row -> new ReturnedItems(
+                                new ItemSet.Stretch(
+                                        ref,
+                                        new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index"))),
+                                row.getString("places"),
+                                row.getLong("leaf_index")));
+    }
+
+    SightingRepository sightingsOfMarkedGoods(long markedGoodsId) {
+        return sightingRepositoryFactory.create(SightingRepository.among(GoodsMarkRepository.lostItems(markedGoodsId)));
+    }
+
+    List<HandledItems> handledLostItems(long markedGoodsId) {
+        return Sql.of(
+                        "? ORDER BY ref, first_index",
+                        StockQueries.handledAmong(GoodsMarkRepository.lostItems(markedGoodsId)))
+                .list(session, HandledItems.class);
+    }
+
+    long nextReviewAt() {
+        Sql firstCause = Sql.of(
+                "SELECT IF(EXISTS (SELECT 1 FROM alert WHERE closed_as = 0) OR EXISTS (?), 0, (SELECT COALESCE(MIN(due), ?) FROM (?) h))",
+                GoodsMarkRepository.lostItems(),
+                ScheduledTask.NEVER,
+                PartnerStockQueries.expectedGoods());
+        return firstCause.number(session);
+    }
+
+    SightingRepository sightingsOfBatch(String batch) {
+        return sightingRepositoryFactory.create(Sql.of("ref = ?", batch));
+    }
+
+    SightingRepository sightingsOfLastDays(long today, int days) {
+        return sightingRepositoryFactory.create(Sql.of("epoch_day >= ?", today - days));
+    }
+
+    List<LateGoods> lateGoods(long now) {
+        return Sql.of(
+                        """
+                SELECT h.addressee, COALESCE(MAX(a.decided_at), 0) AS decided_at, IF(MIN(h.product_id) = MAX(h.product_id), MIN(h.product_id), '') AS product_id,
+                  IF(MIN(h.ref) = MAX(h.ref), MIN(h.ref), '') AS ref, MIN(h.since) AS since, MIN(h.due) AS due, SUM(h.items) AS items
+                FROM (?) h JOIN partner p ON p.party_id = h.addressee LEFT JOIN (?) a ON a.partner = h.addressee
+                WHERE ? AND h.due > COALESCE(a.decided_at, 0) AND NOT EXISTS (SELECT 1 FROM delivery_report d
+                  WHERE d.ref = h.ref AND d.receiver = h.addressee AND d.ended = '' AND d.kind = 'MISSING')
+                GROUP BY h.addressee""",
+                        PartnerStockQueries.expectedGoods(),
+                        AlertRepository.lastDecisions(AlertKind.LATE_SHIPMENT),
+                        arrivalQueriesFactory.create("h", now).isLate())
+                .list(session, LateGoods.class);
+    }
+}

@@ -1,0 +1,80 @@
+package com.jitrace.app.channel.inspection;
+
+import com.jitrace.app.channel.casefacts.CaseItemLine;
+import com.jitrace.app.consumer.scananalysis.CheckedItem;
+import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.consumer.verification.VerdictState;
+import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.goods.mark.GoodsMarkKind;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.text.Texts;
+import java.util.Optional;
+
+/**
+ * What the record says of a code that a seller offers.
+ *
+ * @param item empty unless the brand issued the code
+ * @param line its holder and shipment
+ */
+public record InspectedItem(
+        String scanned, Sign sign, String product, Optional<CheckedItem> item, Optional<CaseItemLine> line) {
+    /** The gravest thing that is known. The REST API uses the names; the key of the text is {@code visit.sign.<name>}. */
+    public enum Sign {
+        FITS,
+        NOT_ISSUED,
+        /** It says nothing until a search has found its item. */
+        HIDDEN_CODE,
+        RECALLED,
+        LOST,
+        NOT_FOR_SALE,
+        COPIED,
+        OPENED,
+        SOLD,
+        EXPIRED,
+        TESTER,
+        PART,
+        OUTSIDE,
+        ENDED_PARTNER
+    }
+
+    /** @param place any area, or "" */
+    static Sign sign(Verdict verdict, CheckedItem item, String place) {
+        if (verdict.state() == VerdictState.RECALLED) {
+            return Sign.RECALLED;
+        } else if (verdict.state() == VerdictState.STOLEN || item.way().isGone()) {
+            return Sign.LOST;
+        } else if (verdict.answerTo(Verdict.Question.HISTORY) == Verdict.Answer.DIFFERS) {
+            return Sign.COPIED;
+        } else if (verdict.unsealing().isPresent()) {
+            return Sign.OPENED;
+        } else if (item.way().mark() == GoodsMarkKind.TESTER) {
+            return Sign.TESTER;
+        } else if (item.stage().equals(ItemState.CONSUMED)) {
+            return Sign.PART;
+        }
+        return switch (item.concern(CheckLocation.named(place))) {
+            case NONE -> verdict.label().isExpired() ? Sign.EXPIRED : Sign.FITS;
+            case LOST, MISSING -> Sign.LOST;
+            case NOT_RELEASED, CANCELLED -> Sign.NOT_FOR_SALE;
+            case SOLD -> Sign.SOLD;
+            case OUTSIDE -> Sign.OUTSIDE;
+            case ENDED_PARTNER -> Sign.ENDED_PARTNER;
+        };
+    }
+
+    /** Testers and the parts of sets are on honest shelves too. */
+    public boolean isSuspect() {
+        return sign != Sign.FITS && sign != Sign.TESTER && sign != Sign.PART && sign != Sign.HIDDEN_CODE;
+    }
+
+    /** To whom it was shipped and when, or "" for a code that is not the brand's. */
+    public String shipment(Texts text) {
+        return line.map(known -> known.shipment().equals(CaseItemLine.Shipment.NONE)
+                        ? text.say("visit.not-shipped")
+                        : text.say(
+                                "visit.shipped",
+                                known.holder(),
+                                known.shipment().in(text)))
+                .orElse("");
+    }
+}

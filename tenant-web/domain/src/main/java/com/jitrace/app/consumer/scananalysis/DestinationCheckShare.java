@@ -1,0 +1,69 @@
+package com.jitrace.app.consumer.scananalysis;
+
+/**
+ * How many of some items were checked in one destination: a city outside their territory, or another region of its country.
+ *
+ * @param checked the items that were checked with a named or located place
+ */
+public record DestinationCheckShare(int items, int checked) {
+
+    public static final DestinationCheckShare NONE = new DestinationCheckShare(0, 0);
+
+    /** Fewer items can be the presents of one buyer. */
+    private static final int ITEMS_MIN = 5;
+
+    /** About so many positions are given to the wrong city. */
+    private static final double USUAL_SHARE_MIN = 0.03;
+
+    /** Partners that all divert to the same city must not excuse each other. */
+    private static final double USUAL_SHARE_MAX = 0.25;
+
+    /** The other partners are assumed to have had this many more checks, so that a few of theirs decide nothing. */
+    private static final int ASSUMED_CHECKED = 40;
+
+    private static final int ASSUMED_ITEMS = 2;
+    private static final int ASSUMED_ITEMS_IN_CAPITAL = 6;
+
+    /** Honest partners differ too, which many checks would show as a sure difference. */
+    private static final double TIMES_USUAL_MIN = 1.5;
+
+    private static final double CHANCE_MAX = 0.002;
+
+    public static int itemsMin(AlertThresholds thresholds) {
+        return Math.max(ITEMS_MIN, thresholds.divertedItems());
+    }
+
+    /** What this share of other partners' goods lets expect of an honest partner, from 0 to 1. */
+    public double asUsual() {
+        return asUsual(ASSUMED_ITEMS);
+    }
+
+    /** The same for the capital of their region, where many presents go. */
+    public double asUsualInCapital() {
+        return asUsual(ASSUMED_ITEMS_IN_CAPITAL);
+    }
+
+    private double asUsual(int assumedItems) {
+        return Math.clamp(
+                (double) (items + assumedItems) / (checked + ASSUMED_CHECKED), USUAL_SHARE_MIN, USUAL_SHARE_MAX);
+    }
+
+    public long percent() {
+        return 100L * items / checked;
+    }
+
+    /** Whether the items are enough for a weak alert, which needs half of the brand's share. */
+    public boolean isNoticeable(AlertThresholds thresholds) {
+        return items >= itemsMin(thresholds) && 2 * percent() >= thresholds.divertedPercent();
+    }
+
+    public boolean reaches(AlertThresholds thresholds) {
+        return items >= itemsMin(thresholds) && percent() >= thresholds.divertedPercent();
+    }
+
+    /** Whether presents, travellers and wrong positions do not explain so many. */
+    public boolean standsOutFrom(double usual) {
+        return items > TIMES_USUAL_MIN * usual * checked
+                && BinomialDistribution.chanceOfAtLeast(items, checked, usual) < CHANCE_MAX;
+    }
+}

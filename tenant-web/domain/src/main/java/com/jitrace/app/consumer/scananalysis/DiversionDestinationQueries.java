@@ -1,0 +1,126 @@
+package com.jitrace.app.consumer.scananalysis;
+
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/**
+ * Reads to which destinations of their own country partners' goods went, in the caller's transaction on the brand's database. A destination is a city
+ * in the partner's region, or another region as a whole. Guessed places have none.
+ *
+ * @param firstDay with {@code lastDay}, the period in which a partner's lots are added up; days since 1970, UTC
+ */
+public record DiversionDestinationQueries(
+        SightingRepository.Factory sightingRepositoryFactory, Session session, long firstDay, long lastDay) {
+
+    private static final String DESTINATION = "IF(place = origin AND division <> '', division, place)";
+    private static final String NAMED = "concern IN ('NONE', 'OUTSIDE') AND NOT guessed";
+    private static final String OUTSIDE_AT_HOME = "concern = 'OUTSIDE' AND NOT guessed AND NOT abroad";
+
+    public record Route(String holder, String destination) {}
+
+    /** The condition for the sightings in these destinations. */
+    public static Sql in(Collection<String> destinations) {
+        return Sql.of(OUTSIDE_AT_HOME + " AND " + DESTINATION + " IN (?)", destinations);
+    }
+
+    public Optional<Route> routeOf(GoodsSighted sighted) {
+        return routes(SightingRepository.rowOf(sighted), "", 1).stream().findFirst();
+    }
+
+    /** Those that so many items took in the period. */
+    public List<Route> routes(int itemsMin) {
+        return routes(inPeriod(), "", itemsMin);
+    }
+
+    /** Those that so many items of one lot took in the period. */
+    public List<Route> routesOfLots(int itemsMin) {
+        return routes(inPeriod(), ", " + SightingRepository.LOT, itemsMin);
+    }
+
+    private List<Route> routes(Sql condition, String furtherGroups, int itemsMin) {
+        return Sql.of(
+                        "SELECT DISTINCT holder, " + DESTINATION + " AS destination FROM item_sighting WHERE "
+                                + OUTSIDE_AT_HOME + " AND ? GROUP BY holder, destination" + furtherGroups
+                                + " HAVING COUNT(*) >= ?",
+                        condition,
+                        itemsMin)
+                .list(session, Route.class);
+    }
+
+    /** The lots of which so many items took the route, at any time. */
+    public List<SightingRepository.PartnerLot> lots(Route route, int itemsMin) {
+        return Sql.of(
+                        "SELECT holder, product_id, lot, MAX(IF(lot = '', ref, '')) AS ref FROM item_sighting WHERE holder = ? AND ?"
+                                + " GROUP BY holder, " + SightingRepository.LOT + " HAVING COUNT(*) >= ?",
+                        route.holder(),
+                        in(List.of(route.destination())),
+                        itemsMin)
+                .list(session, SightingRepository.PartnerLot.class);
+    }
+
+    /** The partner's unsold items that were checked with a place in the period. */
+    public SightingRepository ofPartner(String party) {
+        return sightingRepositoryFactory.create(Sql.of("holder = ? AND ? AND " + NAMED, party, inPeriod()));
+    }
+
+    /** The same for a lot, at any time. */
+    public SightingRepository ofLot(SightingRepository.PartnerLot lot) {
+        return sightingRepositoryFactory.create(lot.condition()).and(NAMED);
+    }
+
+    public SightingRepository onRoute(SightingRepository some, Route route) {
+        return some.and("?", in(List.of(route.destination())));
+    }
+
+    public SightingRepository withoutNeighbours(SightingRepository some) {
+        return some.and("NOT neighbour");
+    }
+
+    public int locatedItems(SightingRepository some) {
+        return some.and("located").items();
+    }
+
+    /** The share of the destination among the goods of a region's other partners. For a city, those are the partners of its other cities. */
+    public DestinationCheckShare ofOthers(String region, Route route) {
+        Sql others = Sql.of("origin = ? AND ? AND holder <> ? AND " + NAMED, region, inPeriod(), route.holder())
+                .andIf(
+                        AdministrativeDivisions.known(route.destination()),
+                        "origin_division NOT IN ('', ?)",
+                        route.destination());
+        return Sql.of(
+                        "SELECT COALESCE(SUM(concern = 'OUTSIDE' AND " + DESTINATION
+                                + " = ?), 0) AS items, COUNT(*) AS checked"
+                                + " FROM item_sighting FORCE INDEX (item_sighting_origin) WHERE ?",
+                        route.destination(),
+                        others)
+                .list(session, DestinationCheckShare.class)
+                .getFirst();
+    }
+
+    private Sql inPeriod() {
+        return Sql.of("epoch_day BETWEEN ? AND ?", firstDay, lastDay);
+    }
+
+    /** Holds what each {@link DiversionDestinationQueries} needs, so that its callers do not. */
+    @Dependent
+    public static class Factory {
+        private final SightingRepository.Factory sightingRepositoryFactory;
+        private final Session session;
+
+        @Inject
+        Factory(SightingRepository.Factory sightingRepositoryFactory, Session session) {
+            this.sightingRepositoryFactory = sightingRepositoryFactory;
+            this.session = session;
+        }
+
+        public DiversionDestinationQueries create(long firstDay, long lastDay) {
+            return new DiversionDestinationQueries(sightingRepositoryFactory, session, firstDay, lastDay);
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package com.jitrace.app.consumer.unsealing;
+
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Observe;
+import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.merkle.Hash;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The observations about a seal on the chain (docs/spec/documents.md). A journey has no kinds, so each is known there by a fixed {@code doc}. */
+public enum UnsealingObservation {
+    OPENED("opened"),
+    WITHDRAWN("opened-withdrawn");
+
+    private final String kind;
+    private final String doc;
+
+    UnsealingObservation(String kind) {
+        this.kind = kind;
+        this.doc = Hash.over(CanonicalJson.EMPTY.with("step", kind).canonical()).hex();
+    }
+
+    /** @param byBrand whether the item's brand wrote the event; partners can write any observation */
+    public static Optional<UnsealingObservation> of(ItemEvent event, boolean byBrand) {
+        return byBrand && event.act().equals("observe")
+                ? Stream.of(values())
+                        .filter(step -> step.doc.equals(event.doc()))
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    public String kind() {
+        return kind;
+    }
+
+    public Observe about(String ref, int index, Details details) {
+        return new Observe(Goods.items(ref, Ranges.ofIndices(index)), kind, details.withDoc(doc));
+    }
+}

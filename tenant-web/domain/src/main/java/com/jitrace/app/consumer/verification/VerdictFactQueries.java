@@ -1,0 +1,117 @@
+package com.jitrace.app.consumer.verification;
+
+import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.goods.arrival.DeliveryConfirmationQueries;
+import com.jitrace.app.goods.catalogue.BrandPresentationRepository;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.delivery.MissingGoodsQueries;
+import com.jitrace.app.goods.mark.GoodsMarkRepository;
+import com.jitrace.app.goods.supplied.SupplyLinkQueries;
+import com.jitrace.app.organisation.site.Site;
+import com.jitrace.app.organisation.site.SiteRepository;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.PackedUnit;
+import com.jitrace.app.sync.readmodel.PartQueries;
+import com.jitrace.app.sync.readmodel.PartUse;
+import com.jitrace.app.sync.readmodel.UnitRepository;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** What verdicts need to know of alerts, marks, deliveries, parts and shops. */
+@Dependent
+class VerdictFactQueries {
+    private static final int USES_MAX = 1_000;
+
+    private final Session session;
+    private final SiteRepository siteRepository;
+    private final PartQueries partQueries;
+    private final UnitRepository unitRepository;
+
+    @Inject
+    VerdictFactQueries(
+            Session session, SiteRepository siteRepository, PartQueries partQueries, UnitRepository unitRepository) {
+        this.session = session;
+        this.siteRepository = siteRepository;
+        this.partQueries = partQueries;
+        this.unitRepository = unitRepository;
+    }
+
+    BatchWarningFlags batchFlags(String ref, String productId) {
+        return Sql.of(
+                        "SELECT ? AS any_missing, ? AS any_marked, EXISTS (?) AS any_doubted, ? AS any_supplied,"
+                                + " ? AS any_confirmed, ? AS territory_hidden, (?) AS home_countries",
+                        MissingGoodsQueries.anyOf(ref),
+                        GoodsMarkRepository.anyOf(ref, productId),
+                        AlertRepository.doubtedItems(ref),
+                        SupplyLinkQueries.anyOf(ref),
+                        DeliveryConfirmationQueries.anyOf(ref),
+                        BrandPresentationRepository.HIDES_TERRITORIES,
+                        SiteRepository.ownCountries())
+                .list(session, BatchWarningFlags.class)
+                .getFirst();
+    }
+
+    boolean isDoubted(BatchWarningFlags flags, IssuedItem item) {
+        return flags.anyDoubted()
+                && Sql.of(
+                                        "SELECT COUNT(*) FROM (?) d WHERE item_index = ?",
+                                        AlertRepository.doubtedItems(item.ref()),
+                                        item.index())
+                                .number(session)
+                        > 0;
+    }
+
+    List<String> waiting(IssuedItem item, ItemState state, List<Outbox.OnTheWay> pending) {
+        if (pending.isEmpty()) {
+            return List.of();
+        }
+        PendingStatementFinder waiting = new PendingStatementFinder(
+                item.ref(),
+                item.index(),
+                item.productId(),
+                state.lot(),
+                unitRepository.around(state.unit()).stream().map(PackedUnit::id).collect(Collectors.toSet()));
+        return pending.stream()
+                .flatMap(decision -> waiting.among(decision.statements()).stream())
+                .distinct()
+                .toList();
+    }
+
+    Optional<PartUse> useOf(String ref, int index) {
+        return partQueries.usesOf(ref, new ItemStateRun.Span(index, index), USES_MAX).stream()
+                .filter(PartUse::inside)
+                .findFirst();
+    }
+
+    Map<String, Long> siteCountsByPartner() {
+        return siteRepository.countsByPartner(Sql.of("TRUE"));
+    }
+
+    /** Open shops of the brand and of these partners; one more than wanted tells that there are further ones. */
+    List<Site> shopsIn(List<String> places, List<String> partners, int shopsMax) {
+        return siteRepository.where(
+                Sql.of(
+                        "kind = 'SHOP' AND region IN (?) AND closed = 0 AND (party = '' OR party IN (?))",
+                        places,
+                        partners),
+                shopsMax + 1);
+    }
+
+    List<Site> onlineShopsIn(String region, List<String> partners, int onlineShopsMax) {
+        return siteRepository.where(
+                Sql.of(
+                        "kind = 'ONLINE_SHOP' AND region LIKE ? AND closed = 0 AND (party = '' OR party IN (?))",
+                        AreaHierarchy.country(region) + "%",
+                        partners),
+                onlineShopsMax);
+    }
+}

@@ -1,0 +1,10 @@
+package com.jitrace.app.extension;
+
+/** How a field is filled in. */
+public enum PackFieldType {
+    TEXT,
+    NUMBER,
+    DAY,
+    YES_NO,
+    CHOICE
+}

@@ -1,0 +1,16 @@
+package com.jitrace.app.goods.adoption;
+
+import com.jitrace.app.organisation.schema.DatabaseTable;
+import com.jitrace.app.organisation.schema.TableOwner;
+import jakarta.enterprise.context.Dependent;
+import java.util.List;
+
+/** Declares the table that this package owns. */
+@Dependent
+class SerialAdoptionTables implements TableOwner {
+
+    @Override
+    public List<DatabaseTable> tables() {
+        return List.of(DatabaseTable.ofOrganisation("serial_permit").exported());
+    }
+}

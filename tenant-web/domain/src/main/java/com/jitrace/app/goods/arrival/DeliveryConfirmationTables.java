@@ -1,0 +1,17 @@
+package com.jitrace.app.goods.arrival;
+
+import com.jitrace.app.organisation.schema.DatabaseTable;
+import com.jitrace.app.organisation.schema.TableOwner;
+import jakarta.enterprise.context.Dependent;
+import java.util.List;
+
+/** Declares the table that this package owns. */
+@Dependent
+class DeliveryConfirmationTables implements TableOwner {
+
+    @Override
+    public List<DatabaseTable> tables() {
+        return List.of(
+                DatabaseTable.ofOrganisation("delivery_confirmation").exported().versioned());
+    }
+}

@@ -1,0 +1,140 @@
+package com.jitrace.app.goods.arrival;
+
+import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.StockQueries;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/**
+ * Conditions on the sums of goods. A partner is silent until it first records goods, or while its brand says so. Shipments to it are never late,
+ * and count as delivered once they are due.
+ *
+ * @param table the name of the sums in the caller's query
+ * @param now milliseconds since 1970
+ * @param silent the ids of the silent partners, for {@code IN (?)}
+ * @param confirmed the same for the receivers of deliveries that the brand has confirmed
+ */
+public record DeliveryStateQueries(
+        StockQueries stockQueries, Session session, String table, long now, Sql silent, Sql confirmed) {
+    /** The one table that {@linkplain #prepared prepared} conditions read. */
+    public static final String CONFIRMATIONS = "delivery_confirmation";
+
+    private static final Sql SILENT = PartnershipRepository.silentUnless(StockQueries.hasHeldGoods("p.party_id"));
+
+    private static final Sql CONFIRMED = Sql.of("SELECT DISTINCT addressee FROM delivery_confirmation");
+
+    private record Territory(String toParty, String regions) {}
+
+    public DeliveryStateQueries(StockQueries stockQueries, Session session, String table, long now) {
+        this(stockQueries, session, table, now, SILENT, CONFIRMED);
+    }
+
+    /** The same with the partners read beforehand, which is faster in a query over all goods. Its conditions stay equal until more goods are due. */
+    public DeliveryStateQueries prepared() {
+        return new DeliveryStateQueries(
+                stockQueries,
+                session,
+                table,
+                stockQueries.lastDue(now),
+                ids(session, Sql.of("? AND p.party_id IN (?)", silent, StockQueries.addressees())),
+                ids(session, confirmed));
+    }
+
+    /** An empty list would become NULL, and so would its negation. */
+    private static Sql ids(Session session, Sql query) {
+        List<String> ids = query.texts(session);
+        return Sql.of("?", ids.isEmpty() ? List.of("") : ids);
+    }
+
+    /** A confirmation ends when more items join its row, because it says nothing about those. */
+    public Sql isDelivered() {
+        return Sql.of("""
+                (@.addressee <> '' AND (@.due <= ? AND @.addressee IN (?) OR @.addressee IN (?) AND EXISTS (SELECT 1 FROM delivery_confirmation c
+                  WHERE c.addressee = @.addressee AND c.ref = @.ref AND c.custodian = @.custodian AND c.place = @.place
+                  AND c.items >= @.items AND c.confirmed_at >= @.since)))""".replace("@", table), now, silent, confirmed);
+    }
+
+    public Sql isOnTheWay() {
+        return Sql.of("(" + table + ".addressee <> '' AND NOT ?)", isDelivered());
+    }
+
+    public Sql isLate() {
+        return Sql.of("(" + table + ".due BETWEEN 1 AND ? AND NOT ?)", now, isDelivered());
+    }
+
+    /** Where the goods count: delivered ones in their receiver's only region or country, or nowhere if it has several countries. */
+    public Sql place() {
+
+        Map<String, List<String>> receivers = destinations(
+                        session,
+                        Sql.of("? WHERE to_party IN (?)", StockQueries.territories(), StockQueries.addressees()))
+                .entrySet()
+                .stream()
+                .filter(partner -> !partner.getValue().isEmpty())
+                .sorted(Map.Entry.comparingByKey())
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getValue, TreeMap::new, Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
+        List<Sql> destinations = new ArrayList<>(List.of(Sql.of("WHEN FALSE THEN ''")));
+        receivers.forEach((place, parties) ->
+                destinations.add(Sql.of("WHEN " + table + ".addressee IN (?) THEN ?", parties, place)));
+        return Sql.of(
+                "IF(?, CONVERT(CASE ? ELSE '' END USING ascii), " + table + ".place)",
+                isDelivered(),
+                Sql.joined(" ", destinations));
+    }
+
+    private static Map<String, String> destinations(Session session, Sql territories) {
+        return territories.list(session, Territory.class).stream()
+                .collect(Collectors.groupingBy(
+                        Territory::toParty,
+                        Collectors.flatMapping(
+                                one -> Stream.of(one.regions().split(" ")),
+                                Collectors.collectingAndThen(Collectors.toList(), DeliveryStateQueries::destination))));
+    }
+
+    private static String destination(List<String> areas) {
+        return Stream.of(areas.getFirst(), AreaHierarchy.country(areas.getFirst()))
+                .filter(outer ->
+                        !outer.equals("*") && areas.stream().allMatch(inner -> AreaHierarchy.contains(outer, inner)))
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Holds what each {@link DeliveryStateQueries} needs, so that its callers do not. */
+    @Dependent
+    public static class Factory {
+        private final StockQueries stockQueries;
+        private final Session session;
+
+        @Inject
+        Factory(StockQueries stockQueries, Session session) {
+            this.stockQueries = stockQueries;
+            this.session = session;
+        }
+
+        public DeliveryStateQueries create(String table, long now) {
+            return new DeliveryStateQueries(stockQueries, session, table, now);
+        }
+
+        /** The same without reading all partners, of which a brand may have thousands. */
+        public Set<String> silentAmong(Collection<String> parties) {
+            return Set.copyOf(Sql.of("? AND p.party_id IN (?)", SILENT, parties).texts(session));
+        }
+
+        /** The only region or country of each partner's territory; "" if it has several countries. */
+        public Map<String, String> destinations() {
+            return DeliveryStateQueries.destinations(session, StockQueries.territories());
+        }
+    }
+}

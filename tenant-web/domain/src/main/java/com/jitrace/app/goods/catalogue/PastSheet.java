@@ -1,4 +1,0 @@
-package com.jitrace.app.goods.catalogue;
-
-/** One version of a product's data. */
-public record PastSheet(int version, long writtenAt, ProductData sheet) {}

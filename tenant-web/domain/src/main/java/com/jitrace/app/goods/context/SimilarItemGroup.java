@@ -1,0 +1,17 @@
+package com.jitrace.app.goods.context;
+
+import com.jitrace.app.extension.PackItem;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import java.util.List;
+
+/**
+ * Neighbouring items that their packs cannot tell apart.
+ *
+ * @param packs one for each enabled pack of their product's industry
+ */
+public record SimilarItemGroup(String ref, ItemStateRun run, List<PackItem> packs) {
+    /** Like {@code 7F3KQ/0-11}. */
+    public String name() {
+        return ref + "/" + run.first() + (run.count() > 1 ? "-" + run.last() : "");
+    }
+}

@@ -1,0 +1,105 @@
+package com.jitrace.app.goods.fileimport;
+
+import com.jitrace.app.extension.PackDescription;
+import com.jitrace.app.extension.PackField;
+import com.jitrace.app.extension.PackFieldSet;
+import com.jitrace.app.goods.media.UploadedZip;
+import com.jitrace.app.goods.movement.step.ImportableAct;
+import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.MappedTable.FieldRow;
+import com.jitrace.app.text.BilingualText;
+import com.jitrace.app.text.SpellingNormaliser;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The columns of a file of movements that hold values for industry packs. Their headers are like {@code luxury.destination}.
+ */
+final class PackValueColumns {
+    private PackValueColumns() {}
+
+    /** All that the act can have, so that a column with another header can be matched to one. */
+    static List<ImportField> of(List<String> header, List<PackDescription> packs, ImportableAct act) {
+        Map<String, BilingualText> labels = new LinkedHashMap<>();
+        packs.stream()
+                .flatMap(pack -> ofSteps(pack, act))
+                .flatMap(set -> set.fields().stream())
+                .forEach(field -> labels.put(
+                        field.name(),
+                        BilingualText.by(language -> field.label(language.locale()) + " ("
+                                + field.pack().name().in(language) + ")")));
+        // a misspelt field of a pack counts, so that its rows are refused and its values not dropped
+        header.stream()
+                .map(PackValueColumns::name)
+                .filter(name -> packs.stream()
+                        .anyMatch(pack ->
+                                pack.owns(name) && !has(Stream.of(pack.productFields(), pack.lotFields()), name)))
+                .forEach(name -> labels.putIfAbsent(name, new BilingualText(name, name)));
+        return labels.entrySet().stream()
+                .map(field -> ImportField.of(
+                        field.getKey(),
+                        field.getValue(),
+                        List.of(one -> name(one).equals(field.getKey()))))
+                .toList();
+    }
+
+    private static String name(String header) {
+        return SpellingNormaliser.plain(header).toLowerCase(Locale.ROOT);
+    }
+
+    private static Stream<PackFieldSet> ofSteps(PackDescription pack, ImportableAct act) {
+        return act == ImportableAct.STEP
+                ? pack.businessSteps().stream().map(step -> new PackFieldSet(pack, step.attributes()))
+                : Stream.of(pack.stepFields(act.act().written()));
+    }
+
+    private static boolean has(Stream<PackFieldSet> sets, String name) {
+        return sets.flatMap(set -> set.fields().stream())
+                .anyMatch(field -> field.name().equals(name));
+    }
+
+    /** The steps with the hashes of their files in place of the names. A row that names no file of the archive gets a fault. */
+    static List<Step> withFiles(
+            List<Step> steps, ImportFileCheck check, List<PackDescription> packs, UploadedZip archive) {
+        List<String> fields = packs.stream()
+                .flatMap(pack -> ofSteps(pack, MovementImporter.act(check.options())))
+                .flatMap(set -> set.fields().stream())
+                .filter(PackField::isFile)
+                .map(PackField::name)
+                .distinct()
+                .toList();
+        return fields.isEmpty() || !archive.wasSent()
+                ? steps
+                : steps.stream()
+                        .map(step -> withFiles(step, fields, check, archive))
+                        .toList();
+    }
+
+    private static Step withFiles(Step step, List<String> fields, ImportFileCheck check, UploadedZip archive) {
+        Map<String, String> values = new HashMap<>(step.values());
+        for (String field : fields) {
+            if (values.containsKey(field)) {
+                switch (archive.find(values.get(field))) {
+                    case UploadedZip.Found file -> values.put(field, file.hash());
+                    case UploadedZip.Missing missing ->
+                        check.fault(new FieldFault(step.row(), field, missing.why()).withCode("FILE_MISSING"));
+                }
+            }
+        }
+        return new Step(step.row(), step.action(), step.goods(), step.where(), step.at(), values);
+    }
+
+    /** Without the empty cells. */
+    static Map<String, String> in(FieldRow row) {
+        Map<String, String> values = row.values();
+        values.keySet().removeIf(field -> !field.contains("."));
+        return values;
+    }
+}

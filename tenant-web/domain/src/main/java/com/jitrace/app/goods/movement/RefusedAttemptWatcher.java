@@ -1,0 +1,58 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.custody.RefusedAttemptPublisher;
+import com.jitrace.app.goods.movement.command.MovementCommand;
+import com.jitrace.app.goods.movement.command.ReceiveGoods;
+import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.chain.entry.Act;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/** Lets a brand hear of sales and receipts that were refused because its goods are somewhere else. */
+@Dependent
+class RefusedAttemptWatcher {
+    private final StepChecker checker;
+    private final RefusedAttemptPublisher refusedAttemptPublisher;
+
+    @Inject
+    RefusedAttemptWatcher(StepChecker checker, RefusedAttemptPublisher refusedAttemptPublisher) {
+        this.checker = checker;
+        this.refusedAttemptPublisher = refusedAttemptPublisher;
+    }
+
+    /** Checks a list, and notes its refused steps. */
+    CheckedSteps check(OrganisationId self, List<Step> steps) {
+        CheckedSteps checked = checker.check(self, steps);
+        for (Act act : List.of(Act.SELL, Act.RECEIVE)) {
+            List<CheckedSteps.RefusedStep> refused = checked.refused().stream()
+                    .filter(one -> one.step().act() == act
+                            && !one.follows()
+                            && !one.step().action().forPartner())
+                    .toList();
+            List<String> regions = refused.stream()
+                    .map(one -> one.step().where().map(PlaceInput::region).orElse(""))
+                    .distinct()
+                    .toList();
+            refusedAttemptPublisher.note(
+                    self,
+                    act,
+                    regions.size() == 1 ? regions.getFirst() : "",
+                    refused.stream().flatMap(one -> one.refusals().stream()).toList());
+        }
+        return checked;
+    }
+
+    void noteRefusal(OrganisationId self, MovementCommand command, List<MovementRefusal> refusals) {
+        if (command instanceof SellGoods sale) {
+            refusedAttemptPublisher.note(self, Act.SELL, sale.where().region(), refusals);
+        } else if (command instanceof ReceiveGoods receipt) {
+            refusedAttemptPublisher.note(
+                    self, Act.RECEIVE, receipt.where().map(PlaceInput::region).orElse(""), refusals);
+        }
+    }
+}

@@ -1,0 +1,269 @@
+package com.jitrace.app.goods.movement.rule;
+
+import com.jitrace.app.extension.BrandPackSettings;
+import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.extension.PackCaller;
+import com.jitrace.app.extension.PackDescription;
+import com.jitrace.app.extension.PackFieldSet;
+import com.jitrace.app.extension.PackFinding;
+import com.jitrace.app.extension.PackItem;
+import com.jitrace.app.extension.PackReleaseRules;
+import com.jitrace.app.goods.context.ItemContextFactory;
+import com.jitrace.app.goods.context.SimilarItemGroup;
+import com.jitrace.app.goods.movement.Movement;
+import com.jitrace.app.goods.movement.MovementRuling;
+import com.jitrace.app.goods.movement.StepInput;
+import com.jitrace.app.goods.outcome.BlockedGoods;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.document.StepDocument;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.text.BilingualText;
+import com.jitrace.chain.entry.Act;
+import com.jitrace.spi.BusinessStep;
+import com.jitrace.spi.ProcessStep;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Collects what packs say about the shares of one movement. */
+final class PackRuleFindings {
+    /** Of all values of a step; its document must fit into one row. */
+    private static final int VALUE_CHARACTERS_MAX = 10_000;
+
+    private final Movement movement;
+    private final StepInput input;
+    private final PackCaller packCaller;
+    private final Predicate<String> isGuessable;
+    private final Set<MovementRefusal> refusals = new LinkedHashSet<>();
+    private final List<MovementRuling.Remark> remarks = new ArrayList<>();
+    private final Map<OrganisationId, Map<String, String>> values = new HashMap<>();
+    private final Set<String> takenNames = new HashSet<>();
+    private final Map<List<Object>, List<PackFinding>> answers = new HashMap<>();
+
+    /** @param isGuessable of a batch */
+    PackRuleFindings(Movement movement, PackCaller packCaller, Predicate<String> isGuessable) {
+        this.movement = movement;
+        this.input = movement.input();
+        this.packCaller = packCaller;
+        this.isGuessable = isGuessable;
+    }
+
+    void refuseFor(BrandPackSettings missing) {
+        refuse(BilingualText.of(PackCaller.NOT_CHECKED, missing.pack()));
+    }
+
+    void add(SelectionBrandShare share, PlannedGoodsReader.Found goods) {
+        if (isBusinessStep() && !mayRecord(share, goods.groups())) {
+            return;
+        }
+        for (SimilarItemGroup group : goods.groups()) {
+            for (PackItem item : group.packs()) {
+                List<PackFinding> answer = answers.computeIfAbsent(
+                        List.of(
+                                item.pack().id(),
+                                share.party().id(),
+                                name(item.pack(), share),
+                                item.context(),
+                                item.circumstances()),
+                        first -> ask(item, share, goods.brandParty()));
+                answer.stream()
+                        .filter(PackFinding::stops)
+                        .forEach(stop -> refusals.add(blocked(MovementBlockReason.PACK_RULE, group, stop.code())
+                                .withArguments(stop.text())));
+                answer.stream()
+                        .filter(finding -> !finding.stops())
+                        .forEach(finding -> remarks.add(new MovementRuling.Remark(finding, items(group))));
+            }
+        }
+    }
+
+    MovementRuling ruling() {
+        if (refusals.isEmpty()) {
+            new TreeMap<>(input.values()).forEach((name, value) -> {
+                if (!value.isBlank() && !takenNames.contains(name)) {
+                    refuse(BilingualText.of("packs.unknown-field", name));
+                }
+            });
+        }
+        if (input.values().values().stream().mapToLong(String::length).sum() > VALUE_CHARACTERS_MAX) {
+            refuse(BilingualText.of("packs.values-too-long", VALUE_CHARACTERS_MAX));
+        }
+        return new MovementRuling(
+                List.copyOf(refusals),
+                remarks,
+                values.entrySet().stream()
+                        .filter(brand -> isBusinessStep() || !brand.getValue().isEmpty())
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, brand -> new StepDocument(step(brand.getKey()), brand.getValue()))));
+    }
+
+    private boolean isBusinessStep() {
+        return !input.businessStep().isEmpty();
+    }
+
+    private String step(OrganisationId brand) {
+        return isBusinessStep()
+                ? OwnRules.untagged(input.businessStep(), brand)
+                : movement.act().written();
+    }
+
+    /** The chain takes an observation from any authorised partner, so custody is checked here. */
+    private boolean mayRecord(SelectionBrandShare share, List<SimilarItemGroup> groups) {
+        if (groups.stream()
+                        .filter(group -> businessStep(share, group).isPresent())
+                        .mapToInt(group -> group.run().count())
+                        .sum()
+                < share.count()) {
+            refusals.add(new MovementRefusal("", "packs.no-step"));
+            return false;
+        }
+        for (SimilarItemGroup group : groups) {
+            ItemState state = group.run().state();
+            if (state.status().equals(ItemState.SOLD)
+                    && businessStep(share, group).orElseThrow().afterSale()) {
+                withoutPossession(share, group).ifPresent(refusals::add);
+            } else if (!isHeld(share, state)) {
+                refusals.add(blocked(
+                        share.own() && state.status().equals(ItemState.SOLD)
+                                ? MovementBlockReason.SOLD
+                                : MovementBlockReason.NOT_HELD,
+                        group,
+                        ""));
+            }
+        }
+        return refusals.isEmpty();
+    }
+
+    /** The custodian of a sold item is its seller. */
+    private Optional<MovementRefusal> withoutPossession(SelectionBrandShare share, SimilarItemGroup sold) {
+        if (share.own()) {
+            return Optional.empty();
+        } else if (isGuessable.test(sold.ref())
+                && !sold.run().state().custodian().equals(share.party().id())) {
+            return Optional.of(blocked(MovementBlockReason.GUESSABLE_SERIAL, sold, ""));
+        }
+        return input.scanned().contains(sold.ref(), sold.run().span())
+                ? Optional.empty()
+                : Optional.of(new MovementRefusal("", "packs.scan-sold"));
+    }
+
+    /** The rule for custody has refused goods that are not released or received, unless that step is pending. */
+    private static boolean isHeld(SelectionBrandShare share, ItemState state) {
+        return switch (ItemContextFactory.status(state.status())) {
+            case ISSUED -> share.own();
+            case RELEASED ->
+                share.party().id().equals(state.addressee().isEmpty() ? state.custodian() : state.addressee());
+            default -> false;
+        };
+    }
+
+    private Optional<BusinessStep> businessStep(SelectionBrandShare share, SimilarItemGroup group) {
+        return group.packs().stream()
+                .flatMap(item ->
+                        item.enabled().inputs().businessStep(step(share.party().tenant())).stream())
+                .findFirst();
+    }
+
+    private List<PackFinding> ask(PackItem item, SelectionBrandShare share, String brandParty) {
+        if (!item.pack().isOwn()
+                && movement.act() == Act.RELEASE
+                && movement.procedure() == Movement.Procedure.ASSEMBLY
+                && PackReleaseRules.needValues(item.pack())) {
+            return List.of();
+        }
+        OrganisationId brand = share.party().tenant();
+        // only plain steps have a form for the brand's own fields
+        boolean hasForm = !item.pack().isOwn() || movement.procedure() == Movement.Procedure.PLAIN;
+        PackFieldSet fields = item.enabled().inputs().stepFields(hasForm ? step(brand) : "");
+        Map<String, String> typed = typed(fields, brand);
+        Map<String, BilingualText> faults = fields.faults(typed);
+        if (!faults.isEmpty()) {
+            faults.values().forEach(this::refuse);
+            return List.of();
+        }
+        values.computeIfAbsent(brand, first -> new HashMap<>()).putAll(typed);
+        ProcessStep step = new ProcessStep(
+                name(item.pack(), share),
+                item.context().now(),
+                movement.where().map(PlaceInput::region).orElse(""),
+                movement.where().map(PlaceInput::city).orElse(""),
+                new ProcessStep.Party(share.party().id(), "", share.own()),
+                Optional.of(movement.addressee())
+                        .filter(to -> !to.isEmpty())
+                        .map(to -> new ProcessStep.Party(to, "", to.equals(brandParty))),
+                fields.values(typed));
+        item.enabled().own().filter(own -> hasForm).ifPresent(own -> keep(brand, own.result(step, item.context())));
+        // only a gate can send back what it has not let in
+        List<PackFinding> findings = movement.act() == Act.RECEIVE && movement.procedure() != Movement.Procedure.GATE
+                ? packCaller.checkStep(item, step)
+                : packCaller.checkStepAndRelease(item, step);
+        return hasForm
+                        && item.enabled()
+                                .own()
+                                .filter(own -> !own.pack().passes(step, item.context()))
+                                .isPresent()
+                ? Stream.concat(Stream.of(OwnRules.NOT_PASSED), findings.stream())
+                        .toList()
+                : findings;
+    }
+
+    /** The pack's share of the typed values. */
+    private Map<String, String> typed(PackFieldSet fields, OrganisationId brand) {
+        Map<String, String> named = new HashMap<>();
+        input.values().forEach((name, value) -> {
+            String local = OwnRules.untagged(name, brand);
+            if (fields.pack().owns(local) && !value.isBlank()) {
+                named.put(local, value);
+                takenNames.add(name);
+            }
+        });
+        return fields.canonical(named);
+    }
+
+    /** One document serves all goods of a step, so they must have one result. */
+    private void keep(OrganisationId brand, Map<String, String> result) {
+        Map<String, String> kept = values.computeIfAbsent(brand, first -> new HashMap<>());
+        result.forEach((name, value) -> {
+            if (!kept.computeIfAbsent(name, first -> value).equals(value)) {
+                refusals.add(new MovementRefusal("", "own-rules.mixed-results"));
+            }
+        });
+    }
+
+    private String name(PackDescription pack, SelectionBrandShare share) {
+        if ((movement.act() == Act.ASSEMBLE || movement.act() == Act.DISASSEMBLE)
+                && !share.equals(movement.shares().getFirst())) {
+            return movement.act() == Act.ASSEMBLE ? "build-in" : "take-out";
+        }
+        return pack.businessStep(step(share.party().tenant()))
+                .map(BusinessStep::id)
+                .orElse(movement.act().written());
+    }
+
+    private static MovementRefusal blocked(MovementBlockReason why, SimilarItemGroup group, String other) {
+        return BlockedGoods.of(why, items(group), other).refusal();
+    }
+
+    private static ItemRangeOrUnit items(SimilarItemGroup group) {
+        return ItemRangeOrUnit.items(
+                group.ref(), group.run().first(), group.run().last());
+    }
+
+    private void refuse(BilingualText words) {
+        refusals.add(new MovementRefusal("", "packs.said").withArguments(words));
+    }
+}

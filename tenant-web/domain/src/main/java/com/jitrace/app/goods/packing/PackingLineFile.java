@@ -1,0 +1,176 @@
+package com.jitrace.app.goods.packing;
+
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.ScannedLabelText;
+import com.jitrace.app.goods.fileimport.ReleaseColumns;
+import com.jitrace.app.goods.fileimport.StatedGoodsValidator;
+import com.jitrace.app.goods.lot.LotDateColumns;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.goods.unit.UnitNumber;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
+import com.jitrace.app.organisation.importing.ImportRowChange;
+import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
+import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.MappedTable.FieldRow;
+import com.jitrace.app.table.RowStatus;
+import com.jitrace.app.text.LocalisableMessage;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads which item went into which case and pallet, and finds the rows that contradict each other. It looks nothing up. */
+final class PackingLineFile {
+    static final String CODE = "code";
+    static final String CASE = "case";
+    static final String PALLET = "pallet";
+    private static final String STATUS = "status";
+    static final List<ImportField> FIELDS = Stream.concat(
+                    Stream.of(
+                            ImportField.of(
+                                            CODE,
+                                            ColumnHeader.CODE,
+                                            ColumnHeader.SERIAL,
+                                            ColumnHeader.CHILD,
+                                            ColumnHeader.LINK,
+                                            ColumnHeader.OTHER_CODE)
+                                    .required(),
+                            ImportField.of(CASE, ColumnHeader.CASE, ColumnHeader.PARENT, ColumnHeader.SSCC)
+                                    .required(),
+                            ImportField.of(PALLET, ColumnHeader.PALLET),
+                            ImportField.of(ReleaseColumns.LOT, ColumnHeader.LOT),
+                            ImportField.of(STATUS, ColumnHeader.STATUS, ColumnHeader.REJECTED),
+                            StatedGoodsValidator.GTIN),
+                    LotDateColumns.FIELDS.stream())
+            .toList();
+
+    private final ImportFileCheck check;
+    private final Map<String, Code> codes;
+    private final ReleaseColumns releases;
+    private final Function<String, RowStatus> statuses;
+    private final Map<String, Optional<UnitNumber>> numbers = new HashMap<>();
+    private final Map<Code, PackedItem> items = new LinkedHashMap<>();
+    private final Map<UnitNumber, PackedItem> firstOfCase = new HashMap<>();
+    /** In a list of parents and children, the rows that put a case on a pallet. */
+    private final Map<UnitNumber, FieldRow> rowsOfCases = new HashMap<>();
+
+    /** @param codes by the text of their cell */
+    PackingLineFile(ImportFileCheck check, Map<String, Code> codes) {
+        this.codes = codes;
+        this.check = check;
+        this.releases = new ReleaseColumns(check);
+        this.statuses = check.file().table().hasValues(check.file().column(STATUS))
+                ? RowStatus.below(check.file().header(STATUS))
+                : cell -> RowStatus.GOOD;
+    }
+
+    List<PackedItem> items() {
+        check.askAbout(ColumnHeader.SERIAL, ColumnHeader.SSCC, ColumnHeader.LOT, ColumnHeader.EXPIRES);
+        boolean pairs = !ColumnHeader.CASE.test(check.file().header(CASE))
+                && !check.file().has(PALLET);
+        Map<Boolean, List<FieldRow>> rows =
+                check.wholeRows().stream().collect(Collectors.partitioningBy(row -> pairs && isCase(row.text(CODE))));
+        rows.getOrDefault(true, List.of()).forEach(this::readCase);
+        rows.getOrDefault(false, List.of()).stream().filter(this::isGood).forEach(this::readItem);
+        items.values()
+                .forEach(item -> item.pallet()
+                        .filter(firstOfCase::containsKey)
+                        .ifPresent(pallet -> check.fault(FieldFault.of(PALLET, "line.case-and-pallet", pallet.value())
+                                .inLine(item.line()))));
+        rowsOfCases.forEach((number, row) -> {
+            if (!firstOfCase.containsKey(number)) {
+                check.fault(row.fault(CODE, "line.empty-case"));
+            }
+            check.row(
+                    row.line(),
+                    RowEffect.ADD,
+                    () -> ImportRowChange.of(number.value()).with(PALLET, row.text(CASE)));
+        });
+        if (check.count(RowEffect.SKIP) > 0) {
+            check.note(LocalisableMessage.of("line.rejected", check.count(RowEffect.SKIP)));
+        }
+        return List.copyOf(items.values());
+    }
+
+    private boolean isCase(String child) {
+        return UnitNumber.read(child).isPresent() && !(UnitNumber.isOwn(child) && codes.containsKey(child));
+    }
+
+    /** An item may be rejected first and pass later, but not the other way round. */
+    private boolean isGood(FieldRow row) {
+        RowStatus status = statuses.apply(row.text(STATUS));
+        if (status == RowStatus.UNCLEAR) {
+            check.fault(row.fault(STATUS, "table.status-unclear", row.text(STATUS)));
+        } else if (status == RowStatus.BAD) {
+            Optional.ofNullable(codes.get(row.text(CODE)))
+                    .map(items::get)
+                    .ifPresent(packed -> check.fault(row.fault(STATUS, "line.rejected-later", packed.line())));
+            check.row(
+                    row.line(),
+                    RowEffect.SKIP,
+                    () -> ImportRowChange.of(row.text(CODE)).with(STATUS, row.text(STATUS)));
+        }
+        return status == RowStatus.GOOD;
+    }
+
+    private Optional<UnitNumber> number(FieldRow row, String field) {
+        return numbers.computeIfAbsent(row.text(field), UnitNumber::read);
+    }
+
+    private static FieldFault noNumber(FieldRow row, String field, String code) {
+        return row.fault(field, Sscc.isCut(row.text(field)) ? "movements.sscc-cut" : code)
+                .withCode(code);
+    }
+
+    private void readCase(FieldRow row) {
+        FieldRow same = rowsOfCases.putIfAbsent(number(row, CODE).orElseThrow(), row);
+        if (same != null) {
+            check.fault(row.fault(CODE, "list.twice", same.line()));
+        } else if (number(row, CASE).isEmpty()) {
+            check.fault(noNumber(row, CASE, "line.pallet-number"));
+        } else if (statuses.apply(row.text(STATUS)) != RowStatus.GOOD) {
+            check.fault(row.fault(STATUS, "line.rejected-case"));
+        }
+    }
+
+    private void readItem(FieldRow row) {
+        check.progress(items.size());
+        ScannedLabelText label = ScannedLabelText.of(row.text(CODE));
+        Optional<Code> code = Optional.ofNullable(codes.get(row.text(CODE)));
+        Optional<UnitNumber> inCase = number(row, CASE);
+        Optional<UnitNumber> pallet =
+                number(row, PALLET).or(() -> inCase.map(rowsOfCases::get).flatMap(ofCase -> number(ofCase, CASE)));
+        Action.Release release = releases.read(row, label, check::fault);
+        if (code.isEmpty()) {
+            check.fault(row.fault(
+                            CODE,
+                            label.serial().length() == Code.LENGTH ? "capture.mistyped" : "movements.serial-unknown")
+                    .withCode("capture.mistyped"));
+        } else if (inCase.isEmpty()) {
+            check.fault(noNumber(row, CASE, "line.case-number"));
+        } else if (pallet.isEmpty() && !row.text(PALLET).isEmpty()) {
+            check.fault(noNumber(row, PALLET, "line.pallet-number"));
+        } else if (!check.hasFault(row.line())) {
+            add(row, new PackedItem(row.line(), code.get(), inCase.get(), pallet, release));
+        }
+    }
+
+    private void add(FieldRow row, PackedItem item) {
+        PackedItem same = items.get(item.code());
+        PackedItem neighbour = firstOfCase.computeIfAbsent(item.inCase(), number -> item);
+        if (same != null) {
+            check.fault(row.fault(CODE, "list.twice", same.line()));
+        } else if (!neighbour.pallet().equals(item.pallet())) {
+            check.fault(row.fault(PALLET, "line.two-pallets", neighbour.line()));
+        } else {
+            items.put(item.code(), item);
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package com.jitrace.app.goods.selection;
+
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Ranges;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** An immutable set of items, grouped by batch. */
+public final class ItemSet {
+    public static final ItemSet NONE = new ItemSet(Map.of());
+
+    /** Items first…last of one batch, counted from 0. */
+    public record Stretch(String ref, ItemStateRun.Span span) {
+        public int count() {
+            return span.last() - span.first() + 1;
+        }
+    }
+
+    private final Map<String, BitSet> byRef;
+
+    private ItemSet(Map<String, BitSet> byRef) {
+        this.byRef = byRef;
+    }
+
+    public static ItemSet of(List<Stretch> stretches) {
+        Map<String, BitSet> all = new TreeMap<>();
+        stretches.forEach(one -> all.computeIfAbsent(one.ref(), ref -> new BitSet())
+                .set(one.span().first(), one.span().last() + 1));
+        return new ItemSet(all);
+    }
+
+    public static ItemSet of(String ref, int first, int last) {
+        return of(List.of(new Stretch(ref, new ItemStateRun.Span(first, last))));
+    }
+
+    /** A bit is an item's index. */
+    public static ItemSet of(String ref, BitSet items) {
+        return items.isEmpty() ? NONE : new ItemSet(Map.of(ref, (BitSet) items.clone()));
+    }
+
+    /** The indices of its items in this batch. */
+    public BitSet indices(String ref) {
+        return (BitSet) byRef.getOrDefault(ref, new BitSet()).clone();
+    }
+
+    public static ItemSet ofItems(List<BatchItems> items) {
+        return of(items.stream()
+                .flatMap(some -> some.ranges().ranges().stream()
+                        .map(range -> new Stretch(some.batch(), new ItemStateRun.Span(range.first(), range.last()))))
+                .toList());
+    }
+
+    public ItemSet and(ItemSet other) {
+        return with(other, BitSet::and);
+    }
+
+    public ItemSet or(ItemSet other) {
+        return with(other, BitSet::or);
+    }
+
+    public ItemSet without(ItemSet other) {
+        return with(other, BitSet::andNot);
+    }
+
+    private interface Change {
+        void to(BitSet mine, BitSet theirs);
+    }
+
+    private ItemSet with(ItemSet other, Change change) {
+        Map<String, BitSet> all = new TreeMap<>();
+        Set<String> refs = new java.util.TreeSet<>(byRef.keySet());
+        refs.addAll(other.byRef.keySet());
+        for (String ref : refs) {
+            BitSet mine = (BitSet) byRef.getOrDefault(ref, new BitSet()).clone();
+            change.to(mine, other.byRef.getOrDefault(ref, new BitSet()));
+            if (!mine.isEmpty()) {
+                all.put(ref, mine);
+            }
+        }
+        return new ItemSet(all);
+    }
+
+    public boolean contains(String ref, ItemStateRun.Span span) {
+        BitSet bits = byRef.get(ref);
+        return bits != null && bits.nextClearBit(span.first()) > span.last();
+    }
+
+    public boolean isEmpty() {
+        return byRef.isEmpty();
+    }
+
+    public int count() {
+        return byRef.values().stream().mapToInt(BitSet::cardinality).sum();
+    }
+
+    public Set<String> refs() {
+        return Set.copyOf(byRef.keySet());
+    }
+
+    /** The items as ranges, ascending. */
+    public List<Stretch> stretches() {
+        List<Stretch> all = new ArrayList<>();
+        byRef.forEach((ref, bits) -> {
+            for (int first = bits.nextSetBit(0); first >= 0; ) {
+                int end = bits.nextClearBit(first);
+                all.add(new Stretch(ref, new ItemStateRun.Span(first, end - 1)));
+                first = bits.nextSetBit(end);
+            }
+        });
+        return all;
+    }
+
+    /** The items in the form that entries use. */
+    public List<BatchItems> items() {
+        return byRef.entrySet().stream()
+                .map(e -> new BatchItems(
+                        e.getKey(), Ranges.ofIndices(e.getValue().stream().toArray())))
+                .toList();
+    }
+}

@@ -1,0 +1,74 @@
+package com.jitrace.app.governance.customer;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.outbox.StatementCodec;
+import com.jitrace.app.sync.readmodel.CertificationQueries;
+import com.jitrace.app.sync.readmodel.ItemHistoryQueries;
+import com.jitrace.app.sync.readmodel.RightsQueries;
+import com.jitrace.chain.entry.Licence;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.time.YearMonth;
+import java.util.List;
+import org.hibernate.Session;
+
+/** A brand's licences, and what it used of the platform. */
+@Dependent
+class LicenceUsageQueries {
+
+    private final Session session;
+    private final ItemHistoryQueries itemHistoryQueries;
+    private final RightsQueries rightsQueries;
+    private final CertificationQueries certificationQueries;
+
+    @Inject
+    LicenceUsageQueries(
+            Session session,
+            ItemHistoryQueries itemHistoryQueries,
+            RightsQueries rightsQueries,
+            CertificationQueries certificationQueries) {
+        this.session = session;
+        this.itemHistoryQueries = itemHistoryQueries;
+        this.rightsQueries = rightsQueries;
+        this.certificationQueries = certificationQueries;
+    }
+
+    LicenceBalance licenceBalance(long now) {
+        return new LicenceBalance(
+                rightsQueries.licenceUses().stream()
+                        .map(use ->
+                                new LicenceBalance.HeldLicence(use.id(), use.granted(), use.issued(), use.untilTime()))
+                        .toList(),
+                now);
+    }
+
+    /** The ids of the licences of all brands that the operators sent to the chain in this month. */
+    List<String> licencesGrantedIn(YearMonth month) {
+        return Sql.of(
+                        "SELECT statements FROM proposal WHERE state = 'SENT' AND kind IN ('BRAND', 'LICENCE') AND decided_at >= ? AND decided_at < ?",
+                        MonthlyUsage.start(month),
+                        MonthlyUsage.start(month.plusMonths(1)))
+                .texts(session)
+                .stream()
+                .flatMap(text -> StatementCodec.read(text).stream())
+                .filter(Licence.class::isInstance)
+                .map(statement -> ((Licence) statement).licence())
+                .toList();
+    }
+
+    MonthlyUsage monthlyUsage(YearMonth month, List<String> grantedLicences) {
+        long from = MonthlyUsage.start(month);
+        long to = MonthlyUsage.start(month.plusMonths(1));
+        return new MonthlyUsage(
+                month.toString(),
+                rightsQueries.codesGrantedBy(grantedLicences),
+                certificationQueries.countCodesIssuedBetween(from, to),
+                itemHistoryQueries.countEntriesBetween(from, to),
+                Sql.of(
+                                "SELECT SUM(checks) FROM check_day WHERE epoch_day BETWEEN ? AND ?",
+                                month.atDay(1).toEpochDay(),
+                                month.atEndOfMonth().toEpochDay())
+                        .number(session),
+                Sql.of("SELECT SUM(bytes + picture_bytes) FROM media_space").number(session));
+    }
+}

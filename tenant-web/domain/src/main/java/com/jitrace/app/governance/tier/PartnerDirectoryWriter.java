@@ -1,0 +1,139 @@
+package com.jitrace.app.governance.tier;
+
+import com.jitrace.app.governance.territory.TerritoryService;
+import com.jitrace.app.organisation.importing.ImportRun;
+import com.jitrace.app.organisation.partner.PartnerDetails;
+import com.jitrace.app.organisation.partner.PartnerDirectory;
+import com.jitrace.app.organisation.partner.PartnerRepository;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.SaveResult;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Stores a {@link PartnerDirectoryChange}: a brand's in one transaction, with its keys, territories and entries for the chain. */
+@ApplicationScoped
+class PartnerDirectoryWriter {
+    static final int LISTED_BY_BRAND_MAX = 20_000;
+    static final int LISTED_BY_DISTRIBUTOR_MAX = 1_000;
+    static final int LISTED_BY_ALL_DISTRIBUTORS_MAX = 10_000;
+
+    private final UnitOfWork unitOfWork;
+    private final OrganisationDirectory organisationDirectory;
+    private final PartnerRepository partners;
+    private final ListedPartnerRepository listed;
+    private final AdmissionOutboxRepository admissionOutboxRepository;
+    private final TerritoryService territories;
+
+    @Inject
+    PartnerDirectoryWriter(
+            UnitOfWork unitOfWork,
+            OrganisationDirectory organisationDirectory,
+            PartnerRepository partners,
+            ListedPartnerRepository listed,
+            AdmissionOutboxRepository admissionOutboxRepository,
+            TerritoryService territories) {
+        this.unitOfWork = unitOfWork;
+        this.organisationDirectory = organisationDirectory;
+        this.partners = partners;
+        this.listed = listed;
+        this.admissionOutboxRepository = admissionOutboxRepository;
+        this.territories = territories;
+    }
+
+    PartnerDirectory directoryOf(AdmittingParty patron) {
+        return patron.partOf(unitOfWork.readDatabaseOf(patron.party().tenant(), () -> partners.directory()));
+    }
+
+    /** Why a patron cannot list so many further partners. */
+    Optional<FieldFault> againstListing(AdmittingParty patron, int more) {
+        return unitOfWork.readDatabaseOf(patron.party().tenant(), () -> beyondLimit(patron, more));
+    }
+
+    private Optional<FieldFault> beyondLimit(AdmittingParty patron, int more) {
+        Map<String, Long> counts = listed.counts();
+        long own = counts.getOrDefault(patron.asParent(), 0L) + more;
+        long ofDistributors =
+                counts.values().stream().mapToLong(Long::longValue).sum() - counts.getOrDefault("", 0L) + more;
+        if (patron.isBrand()) {
+            return Optional.of(FieldFault.of("", "partners.too-many-listed", LISTED_BY_BRAND_MAX))
+                    .filter(any -> more > 0 && own > LISTED_BY_BRAND_MAX);
+        }
+        return Optional.of(FieldFault.of("", "partners.too-many-of-distributor"))
+                .filter(any -> more > 0
+                        && (own > LISTED_BY_DISTRIBUTOR_MAX || ofDistributors > LISTED_BY_ALL_DISTRIBUTORS_MAX));
+    }
+
+    /** The outcome has the parties of the added partners, and the rows of the patron's outbox with their authorisations. */
+    SaveResult write(AdmittingParty patron, PartnerDirectoryChange change, ImportRun run) {
+        Party brand = organisationDirectory.ownParty(patron.party().tenant()).orElseThrow();
+        Map<String, AdmissionKey> keys = new HashMap<>();
+        for (NewPartner partner : change.added()) {
+            partner.organisation()
+                    .ifPresent(id -> keys.put(
+                            partner.party(),
+                            unitOfWork.inDatabaseOf(
+                                    id, () -> listed.addOwnKey(id, partner.party(), brand.organisation()))));
+        }
+        if (patron.isBrand()) {
+            return unitOfWork.inTransaction(() -> {
+                partners.lock();
+                return run.portion(() -> writeOfBrand(patron, change, keys));
+            });
+        }
+        // these rows do nothing until the entries exist, and PartnerRegistrationDelivery then enters the partners in
+        // the
+        // directory
+        keys.putAll(unitOfWork.inDatabaseOf(brand.organisation(), () -> prepare(brand, change)));
+        return unitOfWork.inTransaction(
+                () -> run.portion(() -> stored(change, admissionOutboxRepository.write(patron, change, keys))));
+    }
+
+    private SaveResult writeOfBrand(
+            AdmittingParty brand, PartnerDirectoryChange change, Map<String, AdmissionKey> ofOrganisations) {
+        List<FieldFault> faults = new ArrayList<>(change.faults(partners.directory()));
+        beyondLimit(brand, change.listed().size()).ifPresent(faults::add);
+        if (!faults.isEmpty()) {
+            return new SaveResult.NotStored(faults);
+        }
+        partners.store(
+                Stream.concat(
+                                change.added().stream()
+                                        .filter(one -> one.isListed()
+                                                || !one.entry().details().equals(PartnerDetails.NONE))
+                                        .map(NewPartner::entry),
+                                change.changed().stream())
+                        .toList(),
+                unitOfWork.now());
+        Map<String, AdmissionKey> keys = new HashMap<>(ofOrganisations);
+        keys.putAll(prepare(brand.party(), change));
+        return stored(change, admissionOutboxRepository.write(brand, change, keys));
+    }
+
+    /** Stores what the brand's database must have before the entries, and returns the keys of the listed partners. */
+    private Map<String, AdmissionKey> prepare(Party brand, PartnerDirectoryChange change) {
+        territories.narrowAll(brand, change.grants());
+        return listed.add(
+                brand.organisation(),
+                change.listed().stream()
+                        .map(one -> new ListedPartnerRepository.ListedPartner(
+                                one.party(), one.entry().parent(), one.preset(), unitOfWork.newId(), ""))
+                        .toList());
+    }
+
+    private static SaveResult stored(PartnerDirectoryChange change, List<Long> submissions) {
+        return new SaveResult.Stored(
+                change.added().stream().map(NewPartner::party).toList(),
+                change.added().size(),
+                change.changed().size(),
+                submissions);
+    }
+}

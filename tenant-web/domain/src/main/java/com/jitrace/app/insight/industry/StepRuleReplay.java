@@ -1,0 +1,116 @@
+package com.jitrace.app.insight.industry;
+
+import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.extension.PackItem;
+import com.jitrace.app.goods.context.ContextHistoryEditor;
+import com.jitrace.app.goods.context.ItemContextFactory;
+import com.jitrace.app.goods.context.ItemContextPurpose;
+import com.jitrace.app.goods.context.SimilarItemGroup;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.spi.Act;
+import com.jitrace.spi.Circumstances;
+import com.jitrace.spi.ItemContext;
+import com.jitrace.spi.ProcessStep;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Asks packs and own rules about a final step again. */
+@ApplicationScoped
+class StepRuleReplay {
+    /**
+     * @param after the goods as the step left them
+     * @param before the same item for the rules, with the step's circumstances
+     */
+    record Replayed(ItemEvent event, SimilarItemGroup goods, PackItem after, PackItem before) {
+        ProcessStep step() {
+            return after.context().steps().getLast();
+        }
+    }
+
+    private final Databases databases;
+    private final ItemContextFactory itemContextFactory;
+
+    @Inject
+    StepRuleReplay(Databases databases, ItemContextFactory itemContextFactory) {
+        this.databases = databases;
+        this.itemContextFactory = itemContextFactory;
+    }
+
+    /** With the own rules that were in force before each step on the chain. */
+    List<Replayed> of(OrganisationId brand, String brandParty, List<ItemEvent> steps) {
+        Map<ItemEvent.Id, OwnRules> inForce = databases.readOnly(
+                brand,
+                () -> steps.stream()
+                        .collect(Collectors.toMap(ItemEvent::id, step -> itemContextFactory.ownRules(step))));
+        return of(brand, brandParty, steps, step -> inForce.getOrDefault(step.id(), OwnRules.NONE));
+    }
+
+    /** One for each step, pack and group of goods, with today's values of product and lot. */
+    List<Replayed> of(
+            OrganisationId brand, String brandParty, List<ItemEvent> steps, Function<ItemEvent, OwnRules> own) {
+        Function<ItemEvent, ItemContextPurpose> queries = step -> new ItemContextPurpose(
+                        ItemContextPurpose.Purpose.RULES,
+                        brandParty,
+                        "",
+                        Instant.ofEpochMilli(step.happenedAt()),
+                        step.region(),
+                        "")
+                .withOwn(Optional.of(own.apply(step)).filter(rules -> judges(rules, step)));
+        return databases.readOnly(brand, () -> {
+            Map<ItemEvent.Id, List<SimilarItemGroup>> groups = itemContextFactory.after(queries, steps);
+            return steps.stream()
+                    .flatMap(step -> groups.getOrDefault(step.id(), List.of()).stream()
+                            .flatMap(group -> {
+                                Set<String> markets = itemContextFactory.markets(
+                                        step.toParty(), Instant.ofEpochMilli(step.happenedAt()));
+                                return group.packs().stream().map(item -> replayed(group, item, step, markets));
+                            }))
+                    .toList();
+        });
+    }
+
+    static boolean judges(OwnRules rules, ItemEvent step) {
+        return switch (step.act()) {
+            case "observe" -> !step.doc().isEmpty() && !rules.file().steps().isEmpty();
+            case "assemble" -> rules.concerns(step.id().part() > 0 ? "build-in" : "assemble");
+            case "disassemble" -> rules.concerns(step.id().part() > 0 ? "take-out" : "disassemble");
+            // the chain has a part that stays at a gate, and goods that the brand takes back, as such shipments
+            case "ship" -> !step.isToItself() && step.sender().equals(step.author()) && rules.concerns("ship");
+            default -> rules.concerns(step.act());
+        };
+    }
+
+    private static Replayed replayed(SimilarItemGroup group, PackItem after, ItemEvent step, Set<String> markets) {
+        ItemContext before = ContextHistoryEditor.beforeLast(
+                after.context(), ItemContextFactory.status(step.prior().status()));
+        return new Replayed(
+                step,
+                group,
+                after,
+                after.withContext(before)
+                        .askedAt(checkpoint(after.context().steps().getLast(), before), markets));
+    }
+
+    /** The chain does not say who asked, but a supplier's part comes to the brand through a gate. */
+    private static Circumstances.Checkpoint checkpoint(ProcessStep step, ItemContext before) {
+        if (step.is(Act.RECEIVE)
+                && step.by().isBrand()
+                && before.last("commission")
+                        .filter(made -> !made.by().isBrand())
+                        .isPresent()) {
+            return Circumstances.Checkpoint.GATE;
+        }
+        return step.is(Act.RELEASE) && before.last("assemble").isPresent()
+                ? Circumstances.Checkpoint.FINAL_CHECK
+                : Circumstances.Checkpoint.NONE;
+    }
+}

@@ -1,0 +1,164 @@
+package com.jitrace.app.organisation.tenancy;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import javax.sql.DataSource;
+
+/** The application server's pool of connections to one database server. */
+final class DatabaseServerPool {
+    private static final Logger LOG = Logger.getLogger(DatabaseServerPool.class.getName());
+
+    /** Threads that may wait for a silent server. With its 48 connections, that leaves nearly half of the 200 HTTP threads to scans. */
+    private static final int WAITING_MAX = 64;
+
+    /** They inherit nothing, so that the application server does not count their connections for the request that started them. */
+    private static final Executor BORROWERS = Executors.newCachedThreadPool(Thread.ofPlatform()
+            .daemon()
+            .name("jitrace-borrower")
+            .inheritInheritableThreadLocals(false)
+            .factory());
+
+    private final int server;
+    private final DataSource pool;
+    private final ReentrantLock retrying = new ReentrantLock();
+    private final AtomicInteger waiting = new AtomicInteger();
+    private final AtomicLong triedAt = new AtomicLong(System.nanoTime());
+    private volatile OptionalLong servedAt = OptionalLong.empty();
+    private volatile boolean failing;
+
+    /** Whether a wait has run out since the pool last gave a connection. */
+    private volatile boolean silent;
+
+    DatabaseServerPool(int server, DataSource pool) {
+        this.server = server;
+        this.pool = pool;
+    }
+
+    @SuppressWarnings("BanJNDI") // a constant name and a number, in the server's own directory
+    static DataSource lookUp(int server) {
+        String name = "jdbc/jitrace" + (server == DatabaseServers.FIRST ? "" : "-" + server);
+        try {
+            return InitialContext.doLookup(name);
+        } catch (NamingException e) {
+            throw new NoConnectionException("the connection pool " + name + " is not defined on this server", e)
+                    .unchecked();
+        }
+    }
+
+    /** Only one thread at a time waits for a further server that has failed, so that the other servers' organisations still find threads. */
+    Connection borrow() throws NoConnectionException {
+        if (!failing || server == DatabaseServers.FIRST) {
+            return connect();
+        } else if (!retrying.tryLock()) {
+            throw noAnswer();
+        }
+        try {
+            Connection connection = connect();
+            failing = false;
+            return connection;
+        } finally {
+            retrying.unlock();
+        }
+    }
+
+    /**
+     * Borrows on another thread, because nothing can end the pool's test of a connection to a silent server. Once a wait has run out, callers fail
+     * at once, and only start a further attempt now and then.
+     */
+    Connection borrowWithin(Duration limit) throws NoConnectionException {
+        if (silent) {
+            long last = triedAt.get();
+            if (System.nanoTime() - last > limit.toNanos() && triedAt.compareAndSet(last, System.nanoTime())) {
+                borrowElsewhere().cancel(false);
+            }
+            throw noAnswer();
+        }
+        CompletableFuture<Connection> attempt = borrowElsewhere();
+        try {
+            return await(attempt, limit);
+        } catch (ExecutionException e) {
+            throw new NoConnectionException(String.valueOf(e.getMessage()), e);
+        } catch (TimeoutException e) {
+            silent = !isServing(limit);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        if (attempt.cancel(false) || attempt.isCompletedExceptionally()) {
+            throw noAnswer();
+        }
+        silent = false;
+        return attempt.join();
+    }
+
+    /** A pool that is growing opens one connection after the other. It gets half as long again, since its server does answer. */
+    private Connection await(CompletableFuture<Connection> attempt, Duration limit)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        try {
+            return attempt.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            if (!isServing(limit)) {
+                throw e;
+            }
+            return attempt.get(limit.toNanos() / 2, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private boolean isServing(Duration limit) {
+        return servedAt.stream().anyMatch(last -> System.nanoTime() - last < limit.toNanos() / 2);
+    }
+
+    /** A connection that comes after the result was cancelled goes back to the pool. */
+    private CompletableFuture<Connection> borrowElsewhere() {
+        CompletableFuture<Connection> result = new CompletableFuture<>();
+        BORROWERS.execute(() -> {
+            try {
+                Connection connection = borrow();
+                if (!result.complete(connection)) {
+                    connection.close();
+                }
+            } catch (SQLException | RuntimeException e) {
+                LOG.log(Level.FINE, "no connection for a public request", e);
+                result.completeExceptionally(e);
+            }
+        });
+        return result;
+    }
+
+    private NoConnectionException noAnswer() {
+        return new NoConnectionException("database server " + server + " does not answer");
+    }
+
+    /** The pool reports a database that is away, and its own exhaustion, without an SQL state. */
+    private Connection connect() throws NoConnectionException {
+        if (silent && waiting.get() >= WAITING_MAX) {
+            throw noAnswer();
+        }
+        waiting.incrementAndGet();
+        try {
+            Connection connection = pool.getConnection();
+            servedAt = OptionalLong.of(System.nanoTime());
+            silent = false;
+            return connection;
+        } catch (SQLException e) {
+            failing = true;
+            throw new NoConnectionException("database server " + server + ": " + e.getMessage(), e);
+        } finally {
+            waiting.decrementAndGet();
+        }
+    }
+}

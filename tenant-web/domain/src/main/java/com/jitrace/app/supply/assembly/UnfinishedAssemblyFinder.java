@@ -1,0 +1,124 @@
+package com.jitrace.app.supply.assembly;
+
+import com.jitrace.app.goods.movement.rule.UnfinishedGoods;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.supply.hold.BlockedContentFinder;
+import com.jitrace.app.supply.part.TracingMode;
+import com.jitrace.app.sync.readmodel.BuiltInPartQueries;
+import com.jitrace.app.sync.readmodel.BuiltInPartQueries.ProductInside;
+import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.chain.entry.Act;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Finds items whose assembly has begun and that are not complete, not checked, or contain blocked parts. An item is complete by the bill that was
+ * in force at its last assembly, or by a later one, so a new bill stops no finished goods.
+ */
+@ApplicationScoped
+public class UnfinishedAssemblyFinder implements UnfinishedGoods {
+    /** @param until when the next version replaced it, in milliseconds since 1970 */
+    private record BillVersion(BillOfMaterialView bill, long until) {}
+
+    private final ReadModelQueries readModelQueries;
+    private final Clock clock;
+    private final BenchStepRepository benchStepRepository;
+    private final BillOfMaterialRepository billOfMaterialRepository;
+    private final BlockedContentFinder.Factory blockedContentsFactory;
+    private final BuiltInPartQueries builtInPartQueries;
+
+    @Inject
+    UnfinishedAssemblyFinder(
+            ReadModelQueries readModelQueries,
+            Clock clock,
+            BenchStepRepository benchStepRepository,
+            BillOfMaterialRepository billOfMaterialRepository,
+            BlockedContentFinder.Factory blockedContentsFactory,
+            BuiltInPartQueries builtInPartQueries) {
+        this.readModelQueries = readModelQueries;
+        this.clock = clock;
+        this.benchStepRepository = benchStepRepository;
+        this.billOfMaterialRepository = billOfMaterialRepository;
+        this.blockedContentsFactory = blockedContentsFactory;
+        this.builtInPartQueries = builtInPartQueries;
+    }
+
+    @Override
+    public Map<Integer, MovementBlockReason> among(Act act, String ref, ItemStateRun.Span items) {
+        String product =
+                readModelQueries.batch(ref).map(CertifiedBatch::productId).orElse("");
+        List<BillVersion> bills = versions(product);
+        if (bills.isEmpty()) {
+            return Map.of();
+        }
+        Map<Integer, MovementBlockReason> found = ofMadeItems(ref, items);
+        List<Integer> incomplete = incomplete(bills, ref, items);
+        if (!incomplete.isEmpty() && act == Act.SHIP && isBuiltByPartners(product)) {
+            incomplete.forEach(index -> found.remove(index, MovementBlockReason.UNCHECKED));
+        } else {
+            incomplete.forEach(index -> found.put(index, MovementBlockReason.INCOMPLETE));
+        }
+        return found;
+    }
+
+    private List<Integer> incomplete(List<BillVersion> bills, String ref, ItemStateRun.Span items) {
+        return builtInPartQueries.productsInside(ref, items).stream()
+                .collect(Collectors.groupingBy(ProductInside::item))
+                .entrySet()
+                .stream()
+                .filter(item -> bills.stream().noneMatch(bill -> fills(item.getValue(), bill)))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static boolean fills(List<ProductInside> inside, BillVersion version) {
+        Map<String, Long> pieces =
+                inside.stream().collect(Collectors.toMap(ProductInside::product, ProductInside::pieces, Long::sum));
+        return inside.stream().allMatch(some -> some.lastBuiltInAt() < version.until())
+                && version.bill().lines().stream()
+                        .allMatch(line -> line.tracing() == TracingMode.NONE
+                                || pieces.getOrDefault(line.part(), 0L) >= line.least());
+    }
+
+    private Map<Integer, MovementBlockReason> ofMadeItems(String ref, ItemStateRun.Span items) {
+        List<BenchStepRepository.Made> made = benchStepRepository.madeItems(ref, items.first(), items.last());
+        BitSet blocked = made.isEmpty()
+                ? new BitSet()
+                : blockedContentsFactory.create(readModelQueries).among(ref, items);
+        Map<Integer, MovementBlockReason> found = new TreeMap<>();
+        for (BenchStepRepository.Made one : made) {
+            if (blocked.get(one.item())) {
+                found.put(one.item(), MovementBlockReason.BLOCKED_PARTS);
+            } else if (!one.checked()) {
+                found.put(one.item(), MovementBlockReason.UNCHECKED);
+            }
+        }
+        return found;
+    }
+
+    /** Unfinished items may go to a partner that finishes them. */
+    private boolean isBuiltByPartners(String product) {
+        return readModelQueries.authorisationsForOwnGoods().stream()
+                .anyMatch(auth -> auth.allows("assemble", clock.millis()) && auth.covers(product));
+    }
+
+    private List<BillVersion> versions(String product) {
+
+        List<BillVersion> all = new ArrayList<>();
+        long until = Long.MAX_VALUE;
+        for (BillOfMaterial row : billOfMaterialRepository.versions(product)) {
+            all.add(new BillVersion(billOfMaterialRepository.bill(row), until));
+            until = row.createdAt();
+        }
+        return all;
+    }
+}

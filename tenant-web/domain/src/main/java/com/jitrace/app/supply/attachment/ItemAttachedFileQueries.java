@@ -1,0 +1,111 @@
+package com.jitrace.app.supply.attachment;
+
+import com.jitrace.app.goods.context.AttachedFileFacts;
+import com.jitrace.app.goods.media.MediaFile;
+import com.jitrace.app.goods.media.MediaFileQueries;
+import com.jitrace.app.supply.part.PartRecordEntry;
+import com.jitrace.app.supply.part.PartRepository;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.spi.packfile.PackFile;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads the files that a brand holds for its items, in its open database. The caller has checked who may know. */
+@ApplicationScoped
+public class ItemAttachedFileQueries implements AttachedFileFacts {
+    private final MediaFileQueries mediaFileQueries;
+    private final AttachmentRepository attachmentRepository;
+    private final PartRepository partRepository;
+
+    @Inject
+    public ItemAttachedFileQueries(
+            MediaFileQueries mediaFileQueries,
+            AttachmentRepository attachmentRepository,
+            PartRepository partRepository) {
+        this.mediaFileQueries = mediaFileQueries;
+        this.attachmentRepository = attachmentRepository;
+        this.partRepository = partRepository;
+    }
+
+    @Override
+    public OfItems of(PackFile rules, String ref, ItemStateRun.Span items) {
+        List<PartRecordEntry> records = records(ref, items);
+        Set<String> held = held(records);
+        return new ItemAttachedFiles(
+                attachmentRepository,
+                new AttachmentKinds(rules.files()),
+                ref,
+                items,
+                records,
+                record -> held.contains(certificate(record)));
+    }
+
+    /** Those on any of these items, their heats or these lots, newest first. */
+    List<FileAttachment> attachments(
+            String ref, ItemStateRun.Span items, List<PartRecordEntry> records, Set<String> lots) {
+        ItemAttachedFiles all = new ItemAttachedFiles(
+                attachmentRepository, new AttachmentKinds(List.of()), ref, items, records, record -> false);
+        return newestFirst(
+                Stream.concat(all.attachments(items).stream(), lots.stream().flatMap(lot -> all.ofLot(lot).stream())));
+    }
+
+    /** Those that a consumer's proof can lead to: on the item or its lot, with a final note. Newest first. */
+    public List<FileAttachment> provable(String ref, int index, String lotId) {
+
+        return newestFirst(Stream.concat(
+                        attachmentRepository.ofItems(ref, new ItemStateRun.Span(index, index)).stream(),
+                        attachmentRepository.ofLot(lotId).stream())
+                .filter(one -> !one.isPending()));
+    }
+
+    /** Whether this file is or was attached to the record's parts. */
+    public boolean isAttached(String file, PartRecordEntry record) {
+        AttachmentSubject items = new AttachmentSubject.Items(record.ref(), record.first(), record.last());
+        return attachmentRepository.ofFiles(Set.of(file)).stream()
+                .anyMatch(one -> one.subject().overlaps(items));
+    }
+
+    /** Whether its file is attached to one item, and to nothing else. */
+    public boolean isOfOneItem(FileAttachment attachment) {
+        return attachment.subject() instanceof AttachmentSubject.Items items
+                && items.first() == items.last()
+                && attachmentRepository.isOnlyOf(attachment.file(), items);
+    }
+
+    private static List<FileAttachment> newestFirst(Stream<FileAttachment> attachments) {
+        return attachments
+                .distinct()
+                .sorted(Comparator.comparingLong(FileAttachment::addedAt)
+                        .thenComparingLong(FileAttachment::leafIndex)
+                        .reversed())
+                .toList();
+    }
+
+    List<PartRecordEntry> records(String ref, ItemStateRun.Span items) {
+        return partRepository.records(ref, items.first(), items.last()).stream()
+                .filter(record -> !partRepository.isRefused(record))
+                .toList();
+    }
+
+    /** The certificates of these records that are here, and not only named. */
+    Set<String> held(List<PartRecordEntry> records) {
+        return mediaFileQueries
+                .findAll(records.stream()
+                        .map(ItemAttachedFileQueries::certificate)
+                        .toList())
+                .values()
+                .stream()
+                .filter(MediaFile::isOfParts)
+                .map(MediaFile::hash)
+                .collect(Collectors.toSet());
+    }
+
+    static String certificate(PartRecordEntry record) {
+        return record.content().optionalText("certificate").orElse("");
+    }
+}

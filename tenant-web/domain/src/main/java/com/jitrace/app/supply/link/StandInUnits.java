@@ -1,0 +1,97 @@
+package com.jitrace.app.supply.link;
+
+import com.jitrace.app.goods.expected.ItemMap;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.goods.supplied.SupplyPairing;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.BatchItems;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** New units for stand-ins, one for each labelled unit that the sale of their originals has emptied. */
+final class StandInUnits {
+    private record NewUnit(String id, String label, List<GoodsSelection.Range> items, Set<String> units) {}
+
+    private final Map<String, Optional<NewUnit>> byOriginal = new LinkedHashMap<>();
+
+    /** In a session on the sender's database. */
+    StandInUnits(
+            ItemEventRepository itemEventRepository,
+            UnitRepository unitRepository,
+            UnitLabelRepository unitLabelRepository,
+            Supplier<String> ids,
+            List<SupplyPairing> all) {
+
+        Function<String, Optional<NewUnit>> mirror = unit -> byOriginal.computeIfAbsent(
+                unit,
+                first -> unitLabelRepository
+                        .sscc(unit)
+                        .filter(label -> unitRepository.contents(unit).isEmpty())
+                        .map(label -> new NewUnit(ids.get(), label, new ArrayList<>(), new TreeSet<>())));
+        for (SupplyPairing pairs : all) {
+            int next = 0;
+            for (ItemMap.Part<String> part : unitsAtSale(itemEventRepository, pairs)) {
+                GoodsSelection.Range standIns =
+                        new GoodsSelection.Range(pairs.standInRef(), next, next + part.count() - 1);
+                next += part.count();
+                List<NewUnit> outwards = unitRepository.around(part.value()).stream()
+                        .flatMap(unit -> mirror.apply(unit.id()).stream())
+                        .toList();
+                outwards.stream().findFirst().ifPresent(inner -> inner.items().add(standIns));
+                for (int level = 1; level < outwards.size(); level++) {
+                    outwards.get(level).units().add(outwards.get(level - 1).id());
+                }
+            }
+        }
+    }
+
+    private static List<ItemMap.Part<String>> unitsAtSale(
+            ItemEventRepository itemEventRepository, SupplyPairing pairs) {
+        BatchItems items = new BatchItems(pairs.ref(), pairs.items());
+        ItemMap<String> units = new ItemMap<>("");
+        itemEventRepository.near(pairs.ref(), ItemStateRun.Span.of(items), Long.MAX_VALUE).stream()
+                .filter(step -> step.act().equals(Act.SELL.written()))
+                .forEach(sale -> units.put(
+                        sale.ref(), sale.first(), sale.last(), sale.prior().unit()));
+        return units.of(List.of(items));
+    }
+
+    /** By the ids of the new units. */
+    Map<String, String> labels() {
+        return all().collect(Collectors.toMap(NewUnit::id, NewUnit::label));
+    }
+
+    List<Step> packings(Optional<PlaceInput> where) {
+        List<Step> steps = new ArrayList<>();
+        all().forEach(unit -> {
+            Action pack = new Action.Pack(unit.id(), Action.Pack.Target.NEW, Optional.empty(), false);
+            if (!unit.items().isEmpty()) {
+                steps.add(new Step(0, pack, new GoodsSelection.OfRanges(unit.items()), where));
+            }
+            if (!unit.units().isEmpty()) {
+                steps.add(new Step(0, pack, new GoodsSelection.Found(List.of(), List.copyOf(unit.units())), where));
+            }
+        });
+        return Step.innermostFirst(steps);
+    }
+
+    private Stream<NewUnit> all() {
+        return byOriginal.values().stream().flatMap(Optional::stream);
+    }
+}

@@ -1,0 +1,67 @@
+package com.jitrace.app.supply.part;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.outbox.OutboxMessage;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Says which supplier makes the parts of a batch, in the manufacturer's database and the caller's transaction. */
+@Dependent
+public class PartMakerQueries {
+
+    private final Session session;
+
+    @Inject
+    PartMakerQueries(Session session) {
+        this.session = session;
+    }
+
+    /** The condition that a supplier has drawn the batch in this column. */
+    public static String isDrawn(String refColumn) {
+        return "EXISTS (SELECT 1 FROM part_draw drawn WHERE drawn.ref = " + refColumn + ")";
+    }
+
+    /** The party of the supplier for which the batch was drawn. */
+    public Optional<String> drawerOf(String ref) {
+        return PartDrawRepository.drawerOf(Sql.of("?", Sql.ascii(ref))).texts(session).stream()
+                .findFirst();
+    }
+
+    /** Whether some supplier delivers one of these part numbers under its own marks. */
+    public boolean anyHasMarks(Collection<String> products) {
+        return !products.isEmpty()
+                && Sql.of(
+                                        "SELECT COUNT(*) FROM part_allotment WHERE marks AND granted > 0 AND product_id IN (?)",
+                                        products)
+                                .number(session)
+                        > 0;
+    }
+
+    /** A maker's records with these serial numbers or, if they have none, lots; without those that the chain refused. */
+    public List<PartRecordEntry> records(
+            String maker, String product, Collection<String> serials, Collection<String> lots) {
+        return session.createQuery("""
+                        from PartRecordEntry r where r.authorParty = :maker and r.productId = :product
+                          and (r.serial in :serials or r.serial = '' and r.lot in :lots)
+                          and not exists (select o.id from OutboxMessage o where o.id = r.outboxId and o.state = :refused)""", PartRecordEntry.class)
+                .setParameter("maker", maker)
+                .setParameter("product", product)
+                .setParameterList("serials", serials)
+                .setParameterList("lots", lots)
+                .setParameter("refused", OutboxMessage.State.REFUSED)
+                .setReadOnly(true)
+                .list();
+    }
+
+    /** All records of a batch, in the order of its items. */
+    public List<PartRecordEntry> records(String ref) {
+        return session.createQuery(
+                        "from PartRecordEntry r where r.ref = :ref order by r.firstIndex", PartRecordEntry.class)
+                .setParameter("ref", ref)
+                .list();
+    }
+}

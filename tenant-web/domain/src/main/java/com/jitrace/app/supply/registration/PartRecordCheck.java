@@ -1,0 +1,154 @@
+package com.jitrace.app.supply.registration;
+
+import com.jitrace.app.supply.part.PartRecord;
+import com.jitrace.app.supply.specification.Decimal;
+import com.jitrace.app.supply.specification.MeasuredValues;
+import com.jitrace.app.supply.specification.NominalValue;
+import com.jitrace.app.supply.specification.Specification;
+import com.jitrace.app.supply.specification.SpecificationCharacteristic;
+import com.jitrace.app.supply.specification.SpecificationDocument;
+import com.jitrace.app.table.DecimalMark;
+import com.jitrace.app.table.FieldFault;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** Checks the texts of one record against its specification; has no side effects. */
+final class PartRecordCheck {
+    /**
+     * A record as typed or as in a file.
+     *
+     * @param values texts with their units, by name of the characteristic; blank ones count as missing
+     */
+    record Typed(String serial, String certificate, Map<String, Cell> values) {}
+
+    record Cell(String text, String unit) {}
+
+    /**
+     * The result.
+     *
+     * @param record empty when a fault makes it impossible to write the record; deviations alone do not
+     */
+    record Result(Optional<PartRecord> record, List<FieldFault> faults) {}
+
+    private static final Pattern OTHER_BLANKS = Pattern.compile("[\\p{Cc}\\p{Z}&&[^ ]]+");
+
+    private final Specification specification;
+    private final String hash;
+    private final String product;
+    private final int row;
+    private final DecimalMark decimalMark;
+    private final List<FieldFault> faults = new ArrayList<>();
+
+    PartRecordCheck(PartAssignment assignment, int row) {
+        this(assignment.specification().specification(), assignment.product(), row);
+    }
+
+    PartRecordCheck(Specification specification, String product, int row) {
+        this(specification, product, row, DecimalMark.POINT_OR_UNKNOWN);
+    }
+
+    PartRecordCheck(Specification specification, String product, int row, DecimalMark decimalMark) {
+        this.decimalMark = decimalMark;
+        this.specification = specification;
+        this.hash = specification.hash();
+        this.product = product;
+        this.row = row;
+    }
+
+    /** A value named "lot" is the number of the lot, unless the specification has a characteristic of that name. */
+    Result check(String subject, Typed typed) {
+        Map<String, Cell> values = new LinkedHashMap<>(typed.values());
+        String lot = values.keySet().stream()
+                .filter(name ->
+                        name.equalsIgnoreCase("lot") && characteristic(name).isEmpty())
+                .findFirst()
+                .map(values::remove)
+                .map(Cell::text)
+                .orElse("");
+        return check(subject, new Typed(typed.serial(), typed.certificate(), values), lot.strip());
+    }
+
+    Result check(String subject, Typed typed, String lot) {
+        Map<String, Cell> values = MeasuredValueNormaliser.asSpecified(specification, typed.values());
+        if (decimalMark == DecimalMark.COMMA) {
+            values.replaceAll((name, cell) -> characteristic(name)
+                    .map(one -> MeasuredValueNormaliser.withoutThousandsPoint(one, cell))
+                    .orElse(cell));
+        }
+        MeasuredValues measured = measured(values);
+        if (lot.length() > PartRecord.SERIAL_CHARACTERS_MAX) {
+            fault("lot", lot, PartRecordProblem.SERIAL_LONG);
+        }
+        if (typed.serial().length() > PartRecord.SERIAL_CHARACTERS_MAX) {
+            fault("serial", typed.serial(), PartRecordProblem.SERIAL_LONG);
+        }
+        if (!typed.certificate().isEmpty() && !SpecificationDocument.isHash(typed.certificate())) {
+            fault("certificate", typed.certificate(), PartRecordProblem.CERTIFICATE_FORM);
+        }
+        boolean writable = faults.isEmpty();
+        specification
+                .compare(measured)
+                .deviations()
+                .forEach(one -> faults.add(PartRecordProblem.valueOf(one.kind().name())
+                        .fault(row, one.name(), one.found(), one.expected())));
+        return new Result(
+                writable
+                        ? Optional.of(new PartRecord(
+                                subject,
+                                product,
+                                hash,
+                                plain(typed.serial()),
+                                plain(lot),
+                                typed.certificate(),
+                                measured))
+                        : Optional.empty(),
+                List.copyOf(faults));
+    }
+
+    /** People find parts by typing these numbers, and type no line break, tab or no-break space. */
+    private static String plain(String number) {
+        return OTHER_BLANKS.matcher(number).replaceAll(" ");
+    }
+
+    private MeasuredValues measured(Map<String, Cell> typed) {
+        Map<String, MeasuredValues.Value> values = new TreeMap<>();
+        typed.forEach((name, cell) -> {
+            if (cell.text().isBlank()) {
+                return;
+            }
+            Optional<SpecificationCharacteristic> known = characteristic(name);
+            boolean readable = cell.text().length() <= MeasuredValues.Value.CHARACTERS_MAX
+                    && (cell.unit().isEmpty() || SpecificationCharacteristic.isUnit(cell.unit()));
+            if (known.isEmpty()) {
+                fault(name, cell.text(), PartRecordProblem.UNKNOWN_CHARACTERISTIC);
+            } else if (!readable) {
+                fault(name, cell.text(), PartRecordProblem.VALUE_FORM);
+            } else if (MeasuredValueNormaliser.isAmbiguous(specification, name, cell)) {
+                fault(name, cell.text(), PartRecordProblem.NUMBER_AMBIGUOUS);
+            } else {
+                String text = cell.text().strip();
+                values.put(
+                        name,
+                        new MeasuredValues.Value(
+                                known.get().target() instanceof NominalValue.Number ? Decimal.withPoint(text) : text,
+                                cell.unit()));
+            }
+        });
+        return new MeasuredValues(values);
+    }
+
+    private void fault(String subject, String value, PartRecordProblem kind) {
+        faults.add(kind.fault(row, subject, value, ""));
+    }
+
+    private Optional<SpecificationCharacteristic> characteristic(String name) {
+        return specification.characteristics().stream()
+                .filter(one -> one.name().equals(name))
+                .findFirst();
+    }
+}

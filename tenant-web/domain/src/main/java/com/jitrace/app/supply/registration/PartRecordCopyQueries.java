@@ -1,0 +1,86 @@
+package com.jitrace.app.supply.registration;
+
+import com.jitrace.app.supply.part.PartRecordEntry;
+import com.jitrace.app.supply.part.PartRepository;
+import com.jitrace.app.supply.part.SealedValueOpening;
+import com.jitrace.app.sync.outbox.OutboxMessage;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.hibernate.Session;
+
+/** Reads makers' records, and copies them from one database to another. */
+@Dependent
+class PartRecordCopyQueries {
+    /** A record with the openings of its sealed values. */
+    record Copy(PartRecordEntry record, List<SealedValueOpening> seals) {}
+
+    private final Session session;
+    private final PartRepository partRepository;
+
+    @Inject
+    PartRecordCopyQueries(Session session, PartRepository partRepository) {
+        this.session = session;
+        this.partRepository = partRepository;
+    }
+
+    List<String> commitments(PartRecordWriter.Span span) {
+        return session
+                .createQuery(
+                        "select r from PartRecordEntry r where r.ref = :ref and r.firstIndex <= :last"
+                                + " and r.lastIndex >= :first order by r.firstIndex",
+                        PartRecordEntry.class)
+                .setParameter("ref", span.ref())
+                .setParameter("first", span.first())
+                .setParameter("last", span.last())
+                .list()
+                .stream()
+                .filter(stored -> !partRepository.isRefused(stored))
+                .map(PartRecordEntry::commitment)
+                .toList();
+    }
+
+    List<Copy> copies(List<String> commitments) {
+
+        return session.findMultiple(PartRecordEntry.class, commitments).stream()
+                .map(stored -> new Copy(
+                        stored.copy(),
+                        partRepository.seals(stored).stream()
+                                .map(SealedValueOpening::copy)
+                                .toList()))
+                .toList();
+    }
+
+    boolean keep(List<Copy> copies, boolean opened) {
+        copies.stream()
+                .filter(copy ->
+                        session.find(PartRecordEntry.class, copy.record().commitment()) == null)
+                .forEach(copy -> session.persist(copy.record().copy()));
+        session.flush();
+        if (opened) {
+            copies.stream()
+                    .flatMap(copy -> copy.seals().stream())
+                    .filter(seal -> session.find(SealedValueOpening.class, seal.commitment()) == null)
+                    .forEach(seal -> session.persist(seal.copy()));
+        }
+        return true;
+    }
+
+    List<PartRecordWriter.Span> registered(PartRecordWriter.Span within) {
+        return session
+                .createQuery(
+                        "select r.firstIndex, r.lastIndex from PartRecordEntry r where r.ref = :ref and r.firstIndex <= :last"
+                                + " and r.lastIndex >= :first and not exists (select o.id from OutboxMessage o"
+                                + " where o.id = r.outboxId and o.state = :refused)",
+                        ItemStateRun.Span.class)
+                .setParameter("ref", within.ref())
+                .setParameter("first", within.first())
+                .setParameter("last", within.last())
+                .setParameter("refused", OutboxMessage.State.REFUSED)
+                .list()
+                .stream()
+                .map(span -> new PartRecordWriter.Span(within.ref(), span.first(), span.last()))
+                .toList();
+    }
+}

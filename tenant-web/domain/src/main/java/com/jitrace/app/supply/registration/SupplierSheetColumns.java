@@ -1,0 +1,108 @@
+package com.jitrace.app.supply.registration;
+
+import com.jitrace.app.supply.specification.Specification;
+import com.jitrace.app.supply.specification.SpecificationCharacteristic;
+import com.jitrace.app.table.CellValueKind;
+import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.table.CsvLine;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.MappedTable.FieldRow;
+import com.jitrace.app.text.BilingualText;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.SpellingNormaliser;
+import com.jitrace.app.text.Texts;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The columns of a supplier's own sheet. Any others are left out. */
+public final class SupplierSheetColumns {
+    static final String SERIAL = "serial";
+    static final String LOT = "lot";
+    static final String HEAT = "heat";
+    static final String CERTIFICATE = "certificate";
+    static final String QUANTITY = "quantity";
+
+    /** Brackets also hold remarks, such as "(actual)", so only the usual length of a unit counts as one. */
+    private static final Pattern WITH_UNIT =
+            Pattern.compile("(.*?\\S)\\s*(?:\\[([^\\[\\]]+)]|[(（]([^(（]{1,8})[)）]|/(\\S{1,8}))");
+
+    private static final Pattern REMARK =
+            Pattern.compile("(?i)ist|act(ual)?\\.?|measured|gemessen|\\p{IsHan}*实\\p{IsHan}*");
+
+    private SupplierSheetColumns() {}
+
+    static List<ImportField> fields(SupplierSheetTarget target) {
+        Map<String, ImportField> fields = new LinkedHashMap<>();
+        for (SpecificationCharacteristic one : target.specification().characteristics()) {
+            ImportField field = ImportField.of(
+                    id(one),
+                    BilingualText.by(language -> title(one)),
+                    List.of(ImportField.spelled(one.name())
+                            .or(header -> ImportField.spelled(one.name()).test(withoutUnit(header)))));
+            fields.put(field.id(), one.required() ? field.required() : field);
+        }
+        Stream.of(
+                        target.allotment().hasMarks()
+                                ? ImportField.of(
+                                                SERIAL, ColumnHeader.SERIAL, ColumnHeader.OTHER_CODE, ColumnHeader.CODE)
+                                        .holding(CellValueKind.NEW_IDENTIFIER)
+                                        .required()
+                                : ImportField.of(SERIAL, ColumnHeader.SERIAL, ColumnHeader.OTHER_CODE)
+                                        .holding(CellValueKind.REFERENCE),
+                        ImportField.of(LOT, ColumnHeader.LOT),
+                        ImportField.of(HEAT, ColumnHeader.HEAT),
+                        ImportField.of(CERTIFICATE, ColumnHeader.CERTIFICATE, ColumnHeader.FILE),
+                        ImportField.of(QUANTITY, ColumnHeader.QUANTITY, ColumnHeader.MOVED_QUANTITY))
+                .forEach(field -> fields.putIfAbsent(field.id(), field));
+        return List.copyOf(fields.values());
+    }
+
+    /** A column without a unit in its header has that of the specification. */
+    static PartRecordCheck.Cell cell(FieldRow row, SpecificationCharacteristic characteristic) {
+        String header = row.file().header(id(characteristic));
+        Matcher parts = WITH_UNIT.matcher(header);
+        String unit =
+                characteristic.unit().isEmpty() || header.equalsIgnoreCase(characteristic.name()) || !parts.matches()
+                        ? characteristic.unit()
+                        : Stream.of(parts.group(2), parts.group(3), parts.group(4))
+                                .filter(Objects::nonNull)
+                                .map(SpellingNormaliser::plain)
+                                .filter(REMARK.asMatchPredicate().negate())
+                                .findFirst()
+                                .orElse(characteristic.unit());
+        return new PartRecordCheck.Cell(row.text(id(characteristic)), unit);
+    }
+
+    /** An empty sheet as CSV, with a column for each characteristic. A supplier that draws codes has a column for them. */
+    public static byte[] template(Specification specification, boolean withCodes, Texts texts) {
+        List<String> header = Stream.concat(
+                        Stream.of("code", SERIAL, LOT, CERTIFICATE)
+                                .skip(withCodes ? 0 : 1)
+                                .map(id -> texts.language().equals(Language.ENGLISH)
+                                        ? id
+                                        : texts.say("table.field." + id)),
+                        specification.characteristics().stream().map(SupplierSheetColumns::id))
+                .toList();
+        // Excel takes a file without this mark for one in the system's code page
+        return ("\ufeff" + CsvLine.of(header)).getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static String id(SpecificationCharacteristic one) {
+        return PartRecordFile.withUnit(one.name(), one.unit());
+    }
+
+    private static String title(SpecificationCharacteristic one) {
+        return PartRecordFile.withUnit(one.name(), SpecificationCharacteristic.asDrawn(one.unit()));
+    }
+
+    private static String withoutUnit(String header) {
+        Matcher parts = WITH_UNIT.matcher(header);
+        return parts.matches() ? parts.group(1) : header;
+    }
+}

@@ -1,0 +1,29 @@
+package com.jitrace.app.supply.registration;
+
+import com.jitrace.app.supply.part.EnteredBy;
+import com.jitrace.app.supply.part.PartRecordEntry;
+import java.util.List;
+
+/**
+ * What a supplier's sheet changes.
+ *
+ * @param order the number of the order whose link brought it, or ""
+ * @param deliveredAgain parts that were sent back to the supplier
+ */
+record SupplierSheetPlan(
+        SupplierSheetTarget target,
+        String order,
+        List<SupplierSheetRow> added,
+        List<PartRecordEntry> deliveredAgain,
+        List<LateCertificate> certificates) {
+    /** For parts whose record has none. */
+    record LateCertificate(SupplierSheetRow row, PartRecordEntry stored) {}
+
+    int pieces() {
+        return added.stream().mapToInt(SupplierSheetRow::pieces).sum();
+    }
+
+    EnteredBy enteredBy() {
+        return order.isEmpty() ? EnteredBy.CUSTOMER : EnteredBy.LINK;
+    }
+}

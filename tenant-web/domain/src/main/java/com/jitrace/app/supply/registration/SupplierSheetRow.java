@@ -1,0 +1,27 @@
+package com.jitrace.app.supply.registration;
+
+import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.supply.part.PartRecord;
+import com.jitrace.app.supply.part.PartRecordEntry;
+import java.util.Optional;
+
+/**
+ * A good row of a supplier's sheet.
+ *
+ * @param record about no item yet
+ * @param mark what the gate will scan, if the parts get no labels
+ * @param fileName of its certificate, or ""
+ */
+record SupplierSheetRow(
+        int line, PartRecord record, int pieces, Optional<PrintedSerial> mark, String fileName, boolean deviates) {
+    /** What tells a supplier's parts of one part number apart. */
+    record Key(String serial, String lot) {
+        static Key of(PartRecordEntry stored) {
+            return new Key(stored.serial(), stored.lot());
+        }
+    }
+
+    Key key() {
+        return new Key(record.serial(), record.lot());
+    }
+}

@@ -1,0 +1,394 @@
+package com.jitrace.app.sync.projection;
+
+import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.CertifiedLicence;
+import com.jitrace.app.sync.readmodel.CertifiedLot;
+import com.jitrace.app.sync.readmodel.CertifiedOwnKey;
+import com.jitrace.app.sync.readmodel.CertifiedParty;
+import com.jitrace.app.sync.readmodel.CertifiedProduct;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.PartQueries;
+import com.jitrace.app.sync.readmodel.ReadModelCursor;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.app.sync.routing.BlockEntrySlice;
+import com.jitrace.app.sync.routing.EntryPosition;
+import com.jitrace.app.sync.routing.PackingList;
+import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.Admit;
+import com.jitrace.chain.entry.Authorise;
+import com.jitrace.chain.entry.Building;
+import com.jitrace.chain.entry.Correct;
+import com.jitrace.chain.entry.Countersign;
+import com.jitrace.chain.entry.Declaration;
+import com.jitrace.chain.entry.Evidence;
+import com.jitrace.chain.entry.Governed;
+import com.jitrace.chain.entry.Issue;
+import com.jitrace.chain.entry.KeyRevocation;
+import com.jitrace.chain.entry.KeyVeto;
+import com.jitrace.chain.entry.Licence;
+import com.jitrace.chain.entry.Lift;
+import com.jitrace.chain.entry.Lot;
+import com.jitrace.chain.entry.Movement;
+import com.jitrace.chain.entry.NewKey;
+import com.jitrace.chain.entry.Note;
+import com.jitrace.chain.entry.OperatorsChange;
+import com.jitrace.chain.entry.OwnKeyChange;
+import com.jitrace.chain.entry.Ownership;
+import com.jitrace.chain.entry.Pack;
+import com.jitrace.chain.entry.Packing;
+import com.jitrace.chain.entry.Party;
+import com.jitrace.chain.entry.PartyChange;
+import com.jitrace.chain.entry.Product;
+import com.jitrace.chain.entry.Recall;
+import com.jitrace.chain.entry.Recalling;
+import com.jitrace.chain.entry.Revoke;
+import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.Statement;
+import com.jitrace.chain.entry.Stock;
+import com.jitrace.chain.entry.ValidatorChange;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Writes those parts of one certified block that an organisation may see into its read model. */
+final class BlockProjector {
+    private static final int CASES_TOGETHER_MAX = 5_000;
+
+    private final ReadModelQueries readModelQueries;
+
+    private final ChainVisibility slice;
+    private final BlockEntrySlice block;
+    private final BlockChanges rows;
+
+    private final ProjectionRepository projectionRepository;
+    private final CertifiedOwnKey certifiedOwnKey;
+    private final PartQueries partQueries;
+    private final UnitRepository unitRepository;
+
+    BlockProjector(
+            BlockChanges.Factory blockRowsFactory,
+            ProjectionRepository projectionRepository,
+            CertifiedOwnKey certifiedOwnKey,
+            PartQueries partQueries,
+            UnitRepository unitRepository,
+            ReadModelQueries readModelQueries,
+            ChainVisibility slice,
+            BlockEntrySlice block) {
+        this.projectionRepository = projectionRepository;
+        this.certifiedOwnKey = certifiedOwnKey;
+        this.partQueries = partQueries;
+        this.unitRepository = unitRepository;
+
+        this.readModelQueries = readModelQueries;
+
+        this.slice = slice;
+        this.block = block;
+        this.rows = blockRowsFactory.create();
+    }
+
+    /** Returns an event for each entry that concerns the organisation. */
+    List<EntryCertified> write() {
+        List<EntryCertified> events = new ArrayList<>();
+        rows.preload(block.entries().stream()
+                .flatMap(line -> line.namedItems().stream())
+                .toList());
+        int next = 0;
+        while (next < block.entries().size()) {
+            next += writeFrom(next, events);
+        }
+        rows.flush();
+        rows.sums().write(block.time());
+        ReadModelCursor cursor = readModelQueries.cursor();
+        cursor.moveTo(block.height(), block.time());
+        if (rows.hasCopiedRecall()
+                || block.entries().stream()
+                        .map(EntryPosition::statement)
+                        .anyMatch(one -> (one instanceof Declaration && !(one instanceof Note))
+                                || one instanceof Licence
+                                || one instanceof Recalling)) {
+            cursor.rightsChanged();
+        }
+        return events;
+    }
+
+    /** Writes one entry, or consecutive ones that fill cases, of which a packing line sends thousands. Returns their number. */
+    private int writeFrom(int first, List<EntryCertified> events) {
+        EntryPosition line = block.entries().get(first);
+        // a list of dealers has thousands of these, and they only add a row
+        boolean adds = line.statement() instanceof Admit
+                || line.statement() instanceof Authorise
+                || line.statement() instanceof Note;
+        boolean queries = !adds && (line.looseItems().isEmpty() || line.statement() instanceof Correct);
+        List<String> cases = block.entries().subList(first, block.entries().size()).stream()
+                .limit(CASES_TOGETHER_MAX)
+                .map(EntryPosition::statement)
+                .takeWhile(one ->
+                        one instanceof Pack pack && pack.contents().units().isEmpty())
+                .map(one -> ((Pack) one).unit())
+                .toList();
+        if (queries) {
+            rows.flush();
+            rows.preloadUnits(cases);
+        }
+        int count = Math.max(1, cases.size());
+        block.entries().subList(first, first + count).forEach(one -> write(one).ifPresent(events::add));
+        if (queries) {
+            rows.flush();
+        }
+        return count;
+    }
+
+    private Optional<EntryCertified> write(EntryPosition line) {
+        PackingList list = block.packingLists().get(line.leaf());
+        if (list != null && line.statement() instanceof Ship ship) {
+            new PackingListProjector(rows)
+                    .write(projectionRepository, list, ship.from().orElse(line.author()));
+        }
+        StatementProjector journal = new StatementProjector(projectionRepository, unitRepository, rows, slice, line);
+        write(line.statement(), journal);
+        return journal.seen().event(line.statement(), line, slice);
+    }
+
+    private void write(Statement statement, StatementProjector journal) {
+        switch (statement) {
+            case Governed governed -> writeGoverned(governed, journal);
+            case Declaration declaration -> writeDeclaration(declaration, journal);
+            case Movement movement ->
+                new MovementProjector(journal, new CorrectionProjector(readModelQueries, journal)).write(movement);
+            case Packing packing -> new PackingProjector(projectionRepository, journal, rows).write(packing);
+            case Building building ->
+                new AssemblyProjector(projectionRepository, partQueries, readModelQueries, slice, journal)
+                        .write(building);
+            case Stock stock -> new StockProjector(projectionRepository, partQueries, slice, journal).write(stock);
+            case Ownership ownership -> new OwnershipProjector(journal).write(ownership);
+            case Recalling recalling -> writeRecalling(recalling, journal);
+            case Evidence evidence -> readFromTheChainOnly();
+        }
+    }
+
+    private void writeGoverned(Governed governed, StatementProjector journal) {
+        String author = journal.line().author();
+        switch (governed) {
+            case Party party -> {
+                journal.seen().about(party.party());
+                if (readModelQueries.party(party.party()).isEmpty()) {
+                    writeParty(party.party(), party.kind(), party.name(), author);
+                }
+            }
+            case Licence licence -> {
+                journal.seen().about(licence.licence());
+                journal.seen().addressedTo(licence.brand());
+                writeLicence(licence, author);
+            }
+            case PartyChange change -> readFromTheChainOnly();
+            case NewKey key -> readFromTheChainOnly();
+            case KeyRevocation revocation -> readFromTheChainOnly();
+            case OperatorsChange change -> readFromTheChainOnly();
+            case ValidatorChange change -> readFromTheChainOnly();
+        }
+    }
+
+    private void writeDeclaration(Declaration declaration, StatementProjector journal) {
+        EntryPosition line = journal.line();
+        VisibleEntryCollector seen = journal.seen();
+        switch (declaration) {
+            case Product product -> {
+                seen.about(product.product());
+                writeProduct(product, line.author(), line.leaf());
+            }
+            case Lot lot -> {
+                seen.about(lot.lot());
+                writeLot(lot, line);
+            }
+            case Authorise authorise -> {
+                seen.about(authorise.auth());
+                seen.addressedTo(authorise.to());
+                writeAuthorisation(authorise, line.author());
+            }
+            case Revoke revoke -> writeRevocation(revoke, seen);
+            case Issue issue -> {
+                seen.about(issue.batch());
+                seen.addressedTo(issue.brand());
+                writeIssue(issue, line.leaf());
+            }
+            case Admit admit -> {
+                seen.about(admit.party());
+                writeParty(admit.party(), "partner", Optional.empty(), line.author());
+            }
+            case Note note -> readFromTheChainOnly();
+            case KeyVeto veto -> readFromTheChainOnly();
+            case Countersign countersign -> readFromTheChainOnly();
+            case OwnKeyChange change -> {
+                seen.about(change.brand());
+                if (slice.own().contains(change.brand())) {
+                    seen.concerned();
+                    certifiedOwnKey.apply(change, block.time());
+                }
+            }
+        }
+    }
+
+    private static void readFromTheChainOnly() {
+        // keys, operators, validators, notes and evidence have no table in the read model
+    }
+
+    private void writeRevocation(Revoke revoke, VisibleEntryCollector seen) {
+        CertifiedAuthorisation known =
+                projectionRepository.findAuthorisation(revoke.auth()).orElse(null);
+        if (known != null) {
+            known.revoke(block.time());
+            seen.concerned();
+            seen.about(revoke.auth());
+        }
+        revokeBelow(revoke.auth(), seen);
+    }
+
+    /** A partner of the second tier knows only the id of the authorisation above its own. */
+    private void revokeBelow(String parent, VisibleEntryCollector seen) {
+        for (CertifiedAuthorisation below : projectionRepository.authorisationsBelow(parent)) {
+            below.revoke(block.time());
+            seen.concerned();
+            seen.about(parent);
+            revokeBelow(below.id(), seen);
+        }
+    }
+
+    private void writeRecalling(Recalling recalling, StatementProjector journal) {
+        if (slice.brands().contains(journal.line().author())) {
+            journal.seen().concerned();
+            RecallProjector recalls = new RecallProjector(projectionRepository, readModelQueries, journal);
+            switch (recalling) {
+                case Recall recall -> recalls.write(recall);
+                case Lift lift -> recalls.write(lift);
+            }
+        }
+    }
+
+    private void writeLot(Lot lot, EntryPosition line) {
+        if (slice.own().contains(line.author())) {
+            projectionRepository.insert(
+                    new CertifiedLot(lot.lot(), lot.product(), lot.lotCommit().orElse(""), line.leaf()));
+        }
+    }
+
+    private void writeParty(String party, String kind, Optional<String> name, String author) {
+        boolean mine = slice.own().contains(party) || slice.partners().contains(party);
+        if (mine || slice.own().contains(author)) {
+            projectionRepository.insert(new CertifiedParty(party, kind, name.orElse(null), block.height()));
+        }
+    }
+
+    private void writeLicence(Licence licence, String author) {
+        if (!slice.own().contains(licence.brand()) && !slice.own().contains(author)) {
+            return;
+        }
+        CertifiedLicence known =
+                projectionRepository.findLicence(licence.licence()).orElse(null);
+        if (known == null) {
+            projectionRepository.insert(
+                    new CertifiedLicence(licence.licence(), licence.brand(), licence.granted(), licence.until()));
+        } else {
+            known.regrant(licence.granted(), licence.until());
+        }
+    }
+
+    private void writeProduct(Product product, String author, long leaf) {
+        if (!slice.own().contains(author)) {
+            return;
+        }
+        CertifiedProduct known =
+                projectionRepository.findProduct(product.product()).orElse(null);
+        if (known == null) {
+            projectionRepository.insert(new CertifiedProduct(product.product(), author, product.sheet(), leaf));
+        } else {
+            known.newSheet(product.sheet(), leaf);
+        }
+    }
+
+    private void writeAuthorisation(Authorise given, String author) {
+        boolean passedOn = slice.partners().contains(author) && slice.partners().contains(given.to());
+        if (slice.own().contains(author) || slice.own().contains(given.to()) || passedOn) {
+            projectionRepository.insert(new CertifiedAuthorisation(
+                            given.auth(),
+                            author,
+                            given.to(),
+                            given.acts().stream().map(Act::written).toList(),
+                            given.products(),
+                            given.regions(),
+                            given.from(),
+                            given.until())
+                    .below(given.parent().orElse("")));
+        }
+    }
+
+    private void writeIssue(Issue issue, long leaf) {
+        CertifiedLicence licence =
+                projectionRepository.findLicence(issue.licence()).orElse(null);
+        if (licence != null) {
+            licence.use(issue.count());
+        }
+        if (slice.own().contains(issue.brand())) {
+            projectionRepository.insert(new CertifiedBatch(
+                    issue.batch(),
+                    issue.brand(),
+                    issue.product(),
+                    issue.licence(),
+                    issue.count(),
+                    block.height(),
+                    block.time(),
+                    leaf));
+            rows.runs()
+                    .change(
+                            issue.batch(),
+                            new ItemStateRun.Span(0, issue.count() - 1),
+                            state -> state.withStatus(ItemState.ISSUED));
+            rows.sums()
+                    .changed(
+                            issue.batch(),
+                            new ItemStateRun(0, issue.count() - 1, ItemState.UNTOLD),
+                            ItemState.UNTOLD.withStatus(ItemState.ISSUED),
+                            block.time());
+        }
+    }
+
+    /** Holds what each {@link BlockProjector} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final BlockChanges.Factory blockRowsFactory;
+        private final ProjectionRepository projectionRepository;
+        private final CertifiedOwnKey certifiedOwnKey;
+        private final PartQueries partQueries;
+        private final UnitRepository unitRepository;
+
+        @Inject
+        Factory(
+                BlockChanges.Factory blockRowsFactory,
+                ProjectionRepository projectionRepository,
+                CertifiedOwnKey certifiedOwnKey,
+                PartQueries partQueries,
+                UnitRepository unitRepository) {
+            this.blockRowsFactory = blockRowsFactory;
+            this.projectionRepository = projectionRepository;
+            this.certifiedOwnKey = certifiedOwnKey;
+            this.partQueries = partQueries;
+            this.unitRepository = unitRepository;
+        }
+
+        BlockProjector create(ReadModelQueries readModelQueries, ChainVisibility slice, BlockEntrySlice block) {
+            return new BlockProjector(
+                    blockRowsFactory,
+                    projectionRepository,
+                    certifiedOwnKey,
+                    partQueries,
+                    unitRepository,
+                    readModelQueries,
+                    slice,
+                    block);
+        }
+    }
+}

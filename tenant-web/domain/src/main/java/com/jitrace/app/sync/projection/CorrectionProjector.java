@@ -1,0 +1,96 @@
+package com.jitrace.app.sync.projection;
+
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.PackedUnit;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.UnitEvent;
+import com.jitrace.chain.entry.Correct;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Writes corrections. Items that no later entry touched get back the state before the corrected entry; for all others the correction is only a step
+ * in their journey. The later steps are queried, not stored with the state, because corrections are rare.
+ */
+final class CorrectionProjector {
+    private final ReadModelQueries readModelQueries;
+
+    private final StatementProjector journal;
+
+    CorrectionProjector(ReadModelQueries readModelQueries, StatementProjector journal) {
+        this.readModelQueries = readModelQueries;
+
+        this.journal = journal;
+    }
+
+    void items(Correct correct, StatementProjector.Step step, String ref, ItemStateRun.Span span) {
+        List<ItemEvent> corrected = readModelQueries.stepsOf(correct.entry().toString()).stream()
+                .filter(event -> event.viaUnit().isEmpty() && event.ref().equals(ref))
+                .toList();
+        List<ItemStateRun.Span> rest = new ArrayList<>(List.of(span));
+        for (ItemEvent event : corrected) {
+            for (ItemStateRun.Span untouched : untouchedSince(event, span)) {
+                journal.items(step, "", ref, List.of(untouched), state -> state.asBefore(event.prior()));
+                rest = without(rest, untouched);
+            }
+        }
+        rest.forEach(remarked -> journal.items(step, "", ref, List.of(remarked), state -> state));
+    }
+
+    void unit(Correct correct, StatementProjector.Step step, PackedUnit unit) {
+        Optional<UnitEvent> corrected = journal.units().journey(unit.id()).stream()
+                .filter(event -> event.entry().equals(correct.entry().toString()))
+                .filter(event -> unit.lastLeaf() == event.leafIndex())
+                .findFirst();
+        journal.unit(step, unit);
+        corrected.ifPresent(event -> unit.heldAs(event.prior()));
+        List<ItemEvent> steps = corrected.isEmpty()
+                ? List.of()
+                : readModelQueries.stepsOf(correct.entry().toString());
+        journal.contents(unit.id()).forEach(row -> {
+            for (ItemStateRun run : ItemStateRun.within(
+                    List.of(row.run()), row.run().first(), row.run().last())) {
+                restore(step, unit, row.ref(), run, steps);
+            }
+        });
+    }
+
+    /** Restores only status and custody of the items in a unit: the corrected entry moved the unit and did not name its items. */
+    private void restore(
+            StatementProjector.Step step, PackedUnit unit, String ref, ItemStateRun run, List<ItemEvent> steps) {
+        List<ItemStateRun.Span> rest = new ArrayList<>(List.of(run.span()));
+        for (ItemEvent event : steps) {
+            Optional<ItemStateRun.Span> both = event.ref().equals(ref)
+                    ? run.span().and(new ItemStateRun.Span(event.first(), event.last()))
+                    : Optional.empty();
+            if (both.isPresent()) {
+                journal.items(
+                        step,
+                        unit.id(),
+                        ref,
+                        List.of(both.get()),
+                        state -> state.withStatus(event.prior().status())
+                                .withCustody(event.prior().custody()));
+                rest = without(rest, both.get());
+            }
+        }
+        rest.forEach(other -> journal.items(step, unit.id(), ref, List.of(other), (ItemState state) -> state));
+    }
+
+    private List<ItemStateRun.Span> untouchedSince(ItemEvent event, ItemStateRun.Span span) {
+        List<ItemStateRun.Span> left = span.and(new ItemStateRun.Span(event.first(), event.last())).stream()
+                .toList();
+        for (ItemStateRun.Span touched :
+                readModelQueries.touchedSince(event, journal.line().leaf())) {
+            left = without(left, touched);
+        }
+        return left;
+    }
+
+    private static List<ItemStateRun.Span> without(List<ItemStateRun.Span> spans, ItemStateRun.Span gone) {
+        return spans.stream().flatMap(span -> span.without(gone).stream()).toList();
+    }
+}

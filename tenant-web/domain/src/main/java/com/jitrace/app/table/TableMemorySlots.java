@@ -1,0 +1,17 @@
+package com.jitrace.app.table;
+
+import com.jitrace.app.limit.WorkSlots;
+
+/** The places for reading and checking large tables. */
+public final class TableMemorySlots {
+    /** What is reserved for a table with its checks. */
+    public static final long TABLE_HEAP_BYTES = 128L << 20;
+
+    /** Tables that requests have in memory at the same time. */
+    private static final int TABLES_MAX = 2;
+
+    private static final long WAIT_MILLIS_MAX = 10_000;
+    public static final WorkSlots SLOTS = new WorkSlots("tables", TABLES_MAX, WAIT_MILLIS_MAX);
+
+    private TableMemorySlots() {}
+}

@@ -1,0 +1,116 @@
+package com.jitrace.app.supply.decision;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.supply.decision.GateScanFacts.Known;
+import com.jitrace.app.supply.decision.GateScanFacts.Warnings;
+import com.jitrace.app.supply.decision.GateScanFacts.Whereabouts;
+import com.jitrace.app.supply.gate.GatePartNumbers;
+import com.jitrace.app.supply.gate.SamplingPlan;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class GateUnitDecisionTest {
+    private static final String BRAKE = "1".repeat(32);
+    private static final String STRANGE = "3".repeat(32);
+    private static final GatePartNumbers EXPECTED = new GatePartNumbers(Set.of(BRAKE), Set.of());
+    private static final Warnings NONE = new Warnings(false, false);
+    private static final GateScanFacts GOOD = new Known(BRAKE, Whereabouts.ARRIVING_IN_UNIT, true, true, NONE);
+    private static final GateScanFacts RECALLED =
+            new Known(BRAKE, Whereabouts.ARRIVING_IN_UNIT, true, true, new Warnings(true, false));
+
+    private static UnitFacts.Stretch stretch(int first, int last, GateScanFacts facts) {
+        return new UnitFacts.Stretch("BATCH", new ItemStateRun.Span(first, last), facts);
+    }
+
+    private static GateUnitDecision judged(Whereabouts where, UnitFacts.Stretch... parts) {
+        return GateUnitDecision.of(new UnitFacts("a".repeat(32), where, List.of(parts)), EXPECTED);
+    }
+
+    @Test
+    void aUnitOfGoodPartsComesIn() {
+        GateUnitDecision judged = judged(Whereabouts.ARRIVING, stretch(0, 3, GOOD), stretch(7, 7, GOOD));
+        assertThat(judged.decision()).isEqualTo(new GateDecision(GateVerdictKind.ACCEPT, List.of()));
+        assertThat(judged.troubles()).isEmpty();
+    }
+
+    @Test
+    void onePartThatMayNotComeInKeepsTheUnitOutAndIsNamed() {
+        GateScanFacts wrong = new Known(STRANGE, Whereabouts.ARRIVING_IN_UNIT, true, false, NONE);
+        GateUnitDecision judged = judged(
+                Whereabouts.ARRIVING,
+                stretch(0, 3, GOOD),
+                stretch(4, 4, RECALLED),
+                stretch(5, 6, RECALLED),
+                stretch(7, 7, wrong),
+                stretch(8, 8, new GateScanFacts.Unknown()));
+        assertThat(judged.decision())
+                .isEqualTo(new GateDecision(
+                        GateVerdictKind.REJECT,
+                        List.of(
+                                GateRefusalReason.UNKNOWN,
+                                GateRefusalReason.NOT_AUTHORISED,
+                                GateRefusalReason.WRONG_PART,
+                                GateRefusalReason.RECALLED)));
+        assertThat(judged.troubles())
+                .containsExactly(
+                        new GatePartUnit.FaultyRange(
+                                "BATCH", new ItemStateRun.Span(4, 6), List.of(GateRefusalReason.RECALLED)),
+                        new GatePartUnit.FaultyRange(
+                                "BATCH",
+                                new ItemStateRun.Span(7, 7),
+                                List.of(GateRefusalReason.NOT_AUTHORISED, GateRefusalReason.WRONG_PART)),
+                        new GatePartUnit.FaultyRange(
+                                "BATCH", new ItemStateRun.Span(8, 8), List.of(GateRefusalReason.UNKNOWN)));
+    }
+
+    @Test
+    void whatTheUnitItselfIsComesFirst() {
+        assertThat(judged(Whereabouts.HERE, stretch(0, 3, RECALLED)).decision().reasons())
+                .containsExactly(GateRefusalReason.ALREADY_RECEIVED);
+        assertThat(judged(Whereabouts.ELSEWHERE, stretch(0, 3, GOOD)).decision().reasons())
+                .containsExactly(GateRefusalReason.NOT_ADDRESSED);
+        assertThat(judged(Whereabouts.ARRIVING_IN_UNIT, stretch(0, 3, GOOD))
+                        .decision()
+                        .reasons())
+                .containsExactly(GateRefusalReason.IN_UNIT);
+        assertThat(judged(Whereabouts.ARRIVING).decision().reasons()).containsExactly(GateRefusalReason.EMPTY_UNIT);
+    }
+
+    @Test
+    void itsTroublesAreKeptAsTheyAreRead() {
+        GatePartUnit unit = new GatePartUnit(
+                "b".repeat(32),
+                40,
+                List.of(
+                        new GatePartUnit.FaultyRange(
+                                "D8F1C",
+                                new ItemStateRun.Span(4, 6),
+                                List.of(GateRefusalReason.RECALLED, GateRefusalReason.ON_HOLD)),
+                        new GatePartUnit.FaultyRange(
+                                "D8F1C", new ItemStateRun.Span(9, 9), List.of(GateRefusalReason.UNKNOWN))));
+        assertThat(unit.written())
+                .hasToString("{\"parts\":[{\"first\":4,\"last\":6,\"reasons\":\"RECALLED ON_HOLD\",\"ref\":\"D8F1C\"},"
+                        + "{\"first\":9,\"last\":9,\"reasons\":\"UNKNOWN\",\"ref\":\"D8F1C\"}]}");
+        assertThat(GatePartUnit.read(unit.written().toString())).isEqualTo(unit.troubles());
+        assertThat(unit.troubles().stream().map(GatePartUnit.FaultyRange::shown))
+                .containsExactly("D8F1C/4-6", "D8F1C/9");
+        assertThat(unit.ownOf(List.of(GateRefusalReason.RECALLED, GateRefusalReason.ACCEPTED_OFFLINE)))
+                .containsExactly(GateRefusalReason.ACCEPTED_OFFLINE);
+    }
+
+    @Test
+    void aSampleFallsOnAUnitWhenOneOfItsPartsIsDue() {
+        SamplingPlan third = new SamplingPlan(SamplingPlan.Plan.EVERY, 3);
+        assertThat(third.dueWithin(0, 1)).isOne();
+        assertThat(third.dueWithin(1, 2)).isZero();
+        assertThat(third.dueWithin(1, 3)).isOne();
+        assertThat(third.dueWithin(3, 1)).isOne();
+        SamplingPlan first = new SamplingPlan(SamplingPlan.Plan.FIRST, 2);
+        assertThat(first.dueWithin(1, 5)).isOne();
+        assertThat(first.dueWithin(2, 5)).isZero();
+        assertThat(SamplingPlan.NOTHING.dueWithin(0, 5)).isZero();
+    }
+}

@@ -1,0 +1,162 @@
+package com.jitrace.app.supply.registration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.supply.part.PartRecord;
+import com.jitrace.app.supply.part.SomeParts;
+import com.jitrace.app.supply.registration.PartRecordCheck.Cell;
+import com.jitrace.app.supply.specification.MeasuredValues;
+import com.jitrace.app.supply.specification.Specification;
+import com.jitrace.app.supply.specification.SpecificationText;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PartRecordCheckTest {
+    private static PartRecordCheck.Result check(String serial, String certificate, Map<String, Cell> cells) {
+        return new PartRecordCheck(SomeParts.shaft(), SomeParts.PRODUCT, 3)
+                .check("ABCDE/17", new PartRecordCheck.Typed(serial, certificate, cells));
+    }
+
+    private static Map<String, Cell> cells(String length) {
+        return Map.of("length", new Cell(length, "mm"), "hardness", new Cell("60", "[HRC]"));
+    }
+
+    @Test
+    void numbersAndNamesAreRecordedAsTheSpecificationWritesThem() {
+        for (String typed : List.of("10,025", "+10.025", "10.025 mm", "10,025mm", "1.0025E+1", "１０．０２５")) {
+            assertThat(check("", "", cells(typed))).as(typed).isEqualTo(check("", "", cells("10.025")));
+        }
+        assertThat(check(
+                        "",
+                        "",
+                        Map.of(
+                                "Length (mm)",
+                                new Cell("10", ""),
+                                "HARDNESS",
+                                new Cell("60", "[HRC]"),
+                                "item",
+                                new Cell("0", ""))))
+                .isEqualTo(check("", "", cells("10")));
+        assertThat(check("", "", cells("10 cm")).faults()).isNotEmpty();
+        assertThat(check("", "", cells("500,125")).record())
+                .as("neither meaning is near")
+                .isEmpty();
+    }
+
+    @Test
+    void aUnitInCapitalsIsUnderstoodUnlessItMayBeMilliOrMega() {
+        for (Cell length : List.of(new Cell("10", "MM"), new Cell("10 MM", ""), new Cell("10MM", "MM"))) {
+            assertThat(check("", "", Map.of("length", length, "hardness", new Cell("60", "[HRC]"))))
+                    .isEqualTo(check("", "", cells("10")));
+        }
+        Specification power = new Specification(
+                ((SpecificationText.Read) SpecificationText.read("power;5;-1;1;mW")).characteristics(), List.of());
+        assertThat(new PartRecordCheck(power, SomeParts.PRODUCT, 1)
+                        .check("ABCDE/17", new PartRecordCheck.Typed("", "", Map.of("power", new Cell("5", "MW"))))
+                        .faults())
+                .extracting(PartRecordProblem::of)
+                .containsExactly(PartRecordProblem.WRONG_UNIT);
+    }
+
+    @Test
+    void blanksThatCannotBeTypedAreSpacesInSerialAndLot() {
+        for (String typed : List.of("A 7", "A\u00A07", "A\t7", "A\r\n7")) {
+            PartRecord record = check(typed, "", Map.of("lot", new Cell(typed, "")))
+                    .record()
+                    .orElseThrow();
+            assertThat(List.of(record.serial(), record.lot())).containsOnly("A 7");
+        }
+    }
+
+    @Test
+    void wideCharactersNameTheSameDesignation() {
+        Map<String, Cell> cells = new HashMap<>(cells("10"));
+        cells.put("material", new Cell("１．４３０１", ""));
+        PartRecordCheck.Result wide = check("", "", cells);
+        cells.put("material", new Cell("1.4301", ""));
+        assertThat(wide).isEqualTo(check("", "", cells));
+    }
+
+    @Test
+    void aRecordAsSpecifiedHasNoFault() {
+        PartRecordCheck.Result result = check("S-1", "", cells("10"));
+        assertThat(result.faults()).isEmpty();
+        assertThat(result.record()).isPresent();
+    }
+
+    @Test
+    void aDeviationIsToldAndCanStillBeWritten() {
+        PartRecordCheck.Result result = check("S-1", "", cells("10.2"));
+        assertThat(result.faults())
+                .containsExactly(
+                        PartRecordProblem.OUT_OF_TOLERANCE.fault(3, "length", "10.2 mm", "10.0 -0.05 +0.1 mm"));
+        assertThat(result.record()).isPresent();
+    }
+
+    @Test
+    void whatNoRecordCanHoldCannotBeWritten() {
+        assertThat(check("x".repeat(81), "", cells("10")).record()).isEmpty();
+        assertThat(check("", "no hash", cells("10")).record()).isEmpty();
+        PartRecordCheck.Result unknown = check("", "", Map.of("colour", new Cell("red", "")));
+        assertThat(unknown.record()).isEmpty();
+        assertThat(unknown.faults())
+                .extracting(PartRecordProblem::of)
+                .contains(PartRecordProblem.UNKNOWN_CHARACTERISTIC);
+    }
+
+    @Test
+    void aBlankCellIsAValueThatIsNotGiven() {
+        assertThat(check("", "", cells(" ")).faults())
+                .extracting(PartRecordProblem::of)
+                .containsExactly(PartRecordProblem.MISSING);
+    }
+
+    @Test
+    void aDecimalCommaIsStoredAsAPointAndAColumnNamedLotIsTheLot() {
+        PartRecordCheck.Result result = new PartRecordCheck(SomeParts.shaft(), SomeParts.PRODUCT, 1)
+                .check(
+                        "ABCDE/17",
+                        new PartRecordCheck.Typed(
+                                "S-1",
+                                "",
+                                Map.of(
+                                        "length",
+                                        new PartRecordCheck.Cell("10,05", "mm"),
+                                        "Lot",
+                                        new PartRecordCheck.Cell("L-7", ""))));
+        PartRecord record = result.record().orElseThrow();
+        assertThat(record.measured().values())
+                .containsExactly(Map.entry("length", new MeasuredValues.Value("10.05", "mm")));
+        assertThat(List.of(record.serial(), record.lot())).containsExactly("S-1", "L-7");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "0;0;10|<0.5|<0.5|", "0;0;10|< 0,5 %|<0.5|", "0;0;10|＜10|<10|", "0;0;10|<12|<12|DIFFERS",
+                        "0;0;10|>5|>5|DIFFERS",
+                "8;-1;2|<9|<9|DIFFERS", "99;0;|>99.5|>99.5|", "99;0;|>98|>98|DIFFERS", "0;0;10|n/a||MISSING",
+                        "0;0;10|–||MISSING"
+            })
+    void aBoundFitsWhenAllThatItAllowsDoesAndADashIsNoValue(
+            String limits, String typed, @Nullable String recorded, @Nullable PartRecordProblem fault) {
+        String[] limit = limits.split(";", -1);
+        Specification moisture = new Specification(
+                List.of(SomeParts.number("moisture", "%", limit[0], limit[1], limit[2], false)), List.of());
+
+        PartRecordCheck.Result result = new PartRecordCheck(moisture, SomeParts.PRODUCT, 1)
+                .check("ABCDE/17", new PartRecordCheck.Typed("", "", Map.of("moisture", new Cell(typed, "%"))));
+
+        assertThat(result.record().orElseThrow().measured().value("moisture").map(MeasuredValues.Value::text))
+                .isEqualTo(Optional.ofNullable(recorded));
+        assertThat(result.faults().stream().map(PartRecordProblem::of).findFirst())
+                .isEqualTo(Optional.ofNullable(fault));
+    }
+}

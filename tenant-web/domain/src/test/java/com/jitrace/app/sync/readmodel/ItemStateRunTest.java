@@ -1,0 +1,114 @@
+package com.jitrace.app.sync.readmodel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class ItemStateRunTest {
+    private static final ItemState ISSUED = ItemState.UNTOLD.withStatus(ItemState.ISSUED);
+    private static final ItemState RELEASED = ItemState.UNTOLD.withStatus(ItemState.RELEASED);
+
+    @Test
+    void aChangeInTheMiddleSplitsARunInThree() {
+        List<ItemStateRun> runs =
+                ItemStateRun.change(List.of(new ItemStateRun(0, 99, ISSUED)), spans(10, 19), state -> RELEASED);
+        assertThat(runs)
+                .containsExactly(
+                        new ItemStateRun(0, 9, ISSUED),
+                        new ItemStateRun(10, 19, RELEASED),
+                        new ItemStateRun(20, 99, ISSUED));
+    }
+
+    @Test
+    void equalNeighboursAreMerged() {
+        List<ItemStateRun> runs = ItemStateRun.change(
+                List.of(new ItemStateRun(0, 9, RELEASED), new ItemStateRun(10, 19, ISSUED)),
+                spans(10, 19),
+                s -> RELEASED);
+        assertThat(runs).containsExactly(new ItemStateRun(0, 19, RELEASED));
+    }
+
+    @Test
+    void itemsThatNobodyToldOfStartAsUntold() {
+        List<ItemStateRun> runs =
+                ItemStateRun.change(List.of(new ItemStateRun(5, 6, ISSUED)), spans(3, 8), s -> s.withCustodian("c"));
+        assertThat(runs)
+                .containsExactly(
+                        new ItemStateRun(3, 4, ItemState.UNTOLD.withCustodian("c")),
+                        new ItemStateRun(5, 6, ISSUED.withCustodian("c")),
+                        new ItemStateRun(7, 8, ItemState.UNTOLD.withCustodian("c")));
+    }
+
+    @Test
+    void anyNumberOfChangesGivesWhatAnArrayOfItemsGives() {
+        Random random = new Random(11);
+        ItemState[] items = new ItemState[60];
+        List<ItemStateRun> runs = List.of();
+        for (int n = 0; n < 2_000; n++) {
+            String who = "p" + random.nextInt(3);
+            List<ItemStateRun.Span> spans = new ArrayList<>();
+            for (int i = random.nextInt(20); i < items.length; i += 1 + random.nextInt(20)) {
+                int first = i;
+                for (int length = random.nextInt(8); length >= 0 && i < items.length; length--, i++) {
+                    items[i] = (items[i] == null ? ItemState.UNTOLD : items[i]).withCustodian(who);
+                }
+                spans.add(new ItemStateRun.Span(first, i - 1));
+            }
+            runs = ItemStateRun.change(runs, spans, s -> s.withCustodian(who));
+            assertThat(runs).isEqualTo(asRuns(items));
+        }
+    }
+
+    @Test
+    void whatBecomesUntoldHasNoRunAnyMore() {
+        assertThat(ItemStateRun.change(List.of(new ItemStateRun(0, 9, ISSUED)), spans(3, 4), s -> ItemState.UNTOLD))
+                .containsExactly(new ItemStateRun(0, 2, ISSUED), new ItemStateRun(5, 9, ISSUED));
+    }
+
+    @Test
+    void aSpanIsCutWithItsGapsShown() {
+        assertThat(ItemStateRun.within(List.of(new ItemStateRun(0, 3, ISSUED), new ItemStateRun(6, 9, RELEASED)), 2, 7))
+                .containsExactly(
+                        new ItemStateRun(2, 3, ISSUED),
+                        new ItemStateRun(4, 5, ItemState.UNTOLD),
+                        new ItemStateRun(6, 7, RELEASED));
+        assertThat(new ItemStateRun.Span(0, 9).without(new ItemStateRun.Span(3, 5)))
+                .containsExactly(new ItemStateRun.Span(0, 2), new ItemStateRun.Span(6, 9));
+        assertThat(new ItemStateRun.Span(0, 9).without(new ItemStateRun.Span(0, 9)))
+                .isEmpty();
+        assertThat(new ItemStateRun.Span(0, 9).and(new ItemStateRun.Span(10, 11)))
+                .isEmpty();
+    }
+
+    @Test
+    void aCorrectionRestoresWhatWasFoundButLeavesOutOfAUnitWhatCameOutOfOne() {
+        ItemState packed = RELEASED.withCustodian("sender").withUnit("u");
+        ItemState now = RELEASED.withCustodian("receiver").withStatus(ItemState.SOLD);
+        assertThat(now.asBefore(packed)).isEqualTo(RELEASED.withCustodian("receiver"));
+        assertThat(now.asBefore(RELEASED.withCustodian("sender").withAddressee("x")))
+                .isEqualTo(RELEASED.withCustodian("sender").withAddressee("x"));
+    }
+
+    private static List<ItemStateRun.Span> spans(int first, int last) {
+        return List.of(new ItemStateRun.Span(first, last));
+    }
+
+    private static List<ItemStateRun> asRuns(ItemState[] items) {
+        List<ItemStateRun> runs = new ArrayList<>();
+        for (int i = 0; i < items.length; i++) {
+            ItemStateRun before = runs.isEmpty() ? null : runs.get(runs.size() - 1);
+            if (items[i] == null) {
+                continue;
+            }
+            if (before != null && before.last() == i - 1 && before.state().equals(items[i])) {
+                runs.set(runs.size() - 1, new ItemStateRun(before.first(), i, items[i]));
+            } else {
+                runs.add(new ItemStateRun(i, i, items[i]));
+            }
+        }
+        return runs;
+    }
+}

@@ -1,0 +1,77 @@
+package com.jitrace.app.web.console.goods;
+
+import com.jitrace.app.goods.outcome.RecordedGoodsService;
+import com.jitrace.app.web.console.insight.DisplayTexts;
+import com.jitrace.app.web.console.layout.HomePage;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.SubmissionList;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Names the goods of the newest records. */
+@Named
+@RequestScoped
+public class RecordedGoodsWording {
+    private final RecordedGoodsService recordedGoodsService;
+    private final SubmissionList submissionList;
+    private final HomePage home;
+    private final DisplayTexts displayTexts;
+    private final Shell shell;
+    private @Nullable Map<Long, RecordedGoodsService.About> all;
+    private Map<String, String> products = Map.of();
+
+    @Inject
+    RecordedGoodsWording(
+            RecordedGoodsService recordedGoodsService,
+            SubmissionList submissionList,
+            HomePage home,
+            DisplayTexts displayTexts,
+            Shell shell) {
+        this.recordedGoodsService = recordedGoodsService;
+        this.submissionList = submissionList;
+        this.home = home;
+        this.displayTexts = displayTexts;
+        this.shell = shell;
+    }
+
+    /** Like "Brut · 7F3KQ · 600 items · Case or pallet 0950…", or "". */
+    public String goods(SubmissionList.Row row) {
+        if (all == null) {
+            all = home.isMovingGoods()
+                    ? recordedGoodsService.of(submissionList.newest().stream()
+                            .map(SubmissionList.Row::id)
+                            .toList())
+                    : Map.of();
+            products = displayTexts.products(
+                    all.values().stream().flatMap(one -> one.batches().stream()).toList());
+        }
+        RecordedGoodsService.About about = all.get(row.id());
+        List<String> parts = new ArrayList<>();
+        if (about != null && about.items() > 0) {
+            List<String> names = about.batches().stream()
+                    .flatMap(batch -> Stream.ofNullable(products.get(batch)))
+                    .distinct()
+                    .toList();
+            if (!names.isEmpty()) {
+                parts.add(displayTexts.some(names));
+            }
+            parts.add(displayTexts.some(about.batches()));
+            parts.add(shell.say("insight.items", about.items()));
+        }
+        if (about != null && about.units() > 0) {
+            String named = shell.say(
+                    "goods.named-unit",
+                    displayTexts.some(
+                            about.labels().stream().map(displayTexts::unit).toList()));
+            int more = about.units() - about.labels().size();
+            parts.add(more > 0 ? shell.say("insight.and-more", named, more) : named);
+        }
+        return String.join(" · ", parts);
+    }
+}

@@ -1,0 +1,124 @@
+package com.jitrace.app.web.console.insight;
+
+import com.jitrace.app.insight.stock.GoodsFilter;
+import com.jitrace.app.insight.stock.GoodsListQueries;
+import com.jitrace.app.insight.stock.GoodsNameQueries;
+import com.jitrace.app.insight.stock.GoodsRow;
+import com.jitrace.app.insight.stock.LotLabelLookup;
+import com.jitrace.app.insight.stock.RecalledCountService;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.sync.readmodel.GoodsSumKey;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.text.Texts;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Puts a page of the list of goods into words. */
+@RequestScoped
+public class GoodsListWording {
+    private final GoodsListQueries goodsListQueries;
+    private final RecalledCountService recalledCountService;
+    private final GoodsNameQueries goodsNameQueries;
+    private final DisplayTexts displayTexts;
+    private final LotLabelLookup lotLabelLookup;
+
+    @Inject
+    GoodsListWording(
+            GoodsListQueries goodsListQueries,
+            RecalledCountService recalledCountService,
+            GoodsNameQueries goodsNameQueries,
+            DisplayTexts displayTexts,
+            LotLabelLookup lotLabelLookup) {
+        this.lotLabelLookup = lotLabelLookup;
+        this.goodsListQueries = goodsListQueries;
+        this.recalledCountService = recalledCountService;
+        this.goodsNameQueries = goodsNameQueries;
+        this.displayTexts = displayTexts;
+    }
+
+    /**
+     * A row in words.
+     *
+     * @param measure the product's unit, like 瓶, or ""
+     * @param state issued, released, incoming, way, late, delivered, sold or another status
+     * @param acts what can be recorded next, the likeliest first; separated by blanks
+     * @param units the cases and pallets in which the goods arrive, in words, or ""
+     */
+    public record GoodsLine(
+            GoodsRow goods,
+            String product,
+            String measure,
+            String state,
+            String acts,
+            long recalled,
+            String units,
+            List<String> lots) {
+        public GoodsSumKey group() {
+            return goods.group();
+        }
+
+        public String count(Texts text) {
+            return text.sayCounting(measure, "insight.items", goods.items());
+        }
+
+        public String allLots() {
+            return String.join("; ", lots);
+        }
+    }
+
+    ListRows<GoodsLine> page(GoodsFilter filter, ListQuery query) {
+        return goodsListQueries.list(filter, query).load(this::lines);
+    }
+
+    List<GoodsLine> oldest(GoodsFilter filter, int rowsMax) {
+        return lines(goodsListQueries.oldest(filter, rowsMax));
+    }
+
+    private List<GoodsLine> lines(List<GoodsRow> rows) {
+        List<GoodsSumKey> groups = rows.stream().map(GoodsRow::group).toList();
+        Map<String, GoodsNameQueries.BatchProduct> products =
+                goodsNameQueries.products(groups.stream().map(GoodsSumKey::ref).toList());
+        Map<GoodsSumKey, Long> recalled = recalledCountService.among(groups, products);
+        Map<GoodsSumKey, List<String>> units = goodsListQueries.arrivingIn(groups);
+        Map<GoodsSumKey, Set<String>> lots = lotLabelLookup.among(groups, products);
+        return rows.stream()
+                .map(row -> new GoodsLine(
+                        row,
+                        Optional.ofNullable(products.get(row.group().ref()))
+                                .map(GoodsNameQueries.BatchProduct::name)
+                                .orElse(row.group().ref()),
+                        Optional.ofNullable(products.get(row.group().ref()))
+                                .map(GoodsNameQueries.BatchProduct::unit)
+                                .orElse(""),
+                        state(row),
+                        acts(row),
+                        recalled.getOrDefault(row.group(), 0L),
+                        Optional.ofNullable(units.get(row.group()))
+                                .map(labels -> displayTexts.some(
+                                        labels.stream().map(displayTexts::unit).toList()))
+                                .orElse(""),
+                        List.copyOf(lots.getOrDefault(row.group(), Set.of()))))
+                .toList();
+    }
+
+    private static String state(GoodsRow row) {
+        if (!row.group().isOnTheWay()) {
+            return row.group().status();
+        } else if (row.delivered()) {
+            return "delivered";
+        }
+        return row.late() ? "late" : row.movable() ? "incoming" : "way";
+    }
+
+    private static String acts(GoodsRow row) {
+        if (row.group().isOnTheWay()) {
+            return "receive";
+        }
+        return row.group().status().equals(ItemState.ISSUED) ? "release" : "ship sell pack";
+    }
+}

@@ -1,0 +1,48 @@
+package com.jitrace.app.web.console.market;
+
+import com.jitrace.app.goods.arrival.DeliveryConfirmationService;
+import com.jitrace.app.web.console.layout.PageAddress;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import org.jspecify.annotations.Nullable;
+
+/** Confirms deliveries, and says whether a partner records receipts, from whichever page shows them. */
+@Named
+@RequestScoped
+public class DeliveryConfirmationBean {
+    private final DeliveryConfirmationService deliveryConfirmationService;
+    private final PageAddress pageAddress;
+    private final Shell shell;
+
+    @Inject
+    DeliveryConfirmationBean(
+            DeliveryConfirmationService deliveryConfirmationService, PageAddress pageAddress, Shell shell) {
+        this.deliveryConfirmationService = deliveryConfirmationService;
+        this.pageAddress = pageAddress;
+        this.shell = shell;
+    }
+
+    /** @param row the receiver's party, and optionally a blank and a batch */
+    public @Nullable String confirm(String row) {
+        String[] parts = (row + " ").split(" ", -1);
+        long items = deliveryConfirmationService.confirm(parts[0], parts[1]).orElse(0L);
+        return items == 0
+                ? shell.refuse(shell.say("arrival.nothing"))
+                : shell.go(
+                        pageAddress.page().equals("case") ? "alerts" : pageAddress.again(), "arrival.confirmed", items);
+    }
+
+    public @Nullable String silence(String party) {
+        return after(deliveryConfirmationService.setSilent(party, true));
+    }
+
+    public @Nullable String expectReceipts(String party) {
+        return after(deliveryConfirmationService.setSilent(party, false));
+    }
+
+    private @Nullable String after(boolean saved) {
+        return saved ? shell.go(pageAddress.again(), "arrival.saved") : shell.refuse(shell.say("tiers.unknown"));
+    }
+}

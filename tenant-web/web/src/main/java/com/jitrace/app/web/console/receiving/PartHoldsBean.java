@@ -1,0 +1,95 @@
+package com.jitrace.app.web.console.receiving;
+
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.hold.PartHold;
+import com.jitrace.app.supply.hold.StandardHoldReasons;
+import com.jitrace.app.supply.receiving.PartHoldService;
+import com.jitrace.app.text.ItemNumberRange;
+import com.jitrace.app.web.console.layout.PageAddress;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.trace.PartSourceView;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the holds in force on the page of what lies at the gates, and lifts them. */
+@Named
+@RequestScoped
+public class PartHoldsBean {
+    private final PartHoldService partHoldService;
+    private final CurrentUser user;
+    private final PartSourceView sources;
+    private final PageAddress pageAddress;
+    private final Shell shell;
+    private String words = "";
+    private @Nullable List<PartHold> holds;
+
+    @Inject
+    PartHoldsBean(
+            PartHoldService partHoldService,
+            CurrentUser user,
+            PartSourceView sources,
+            PageAddress pageAddress,
+            Shell shell) {
+        this.sources = sources;
+        this.partHoldService = partHoldService;
+        this.user = user;
+        this.pageAddress = pageAddress;
+        this.shell = shell;
+    }
+
+    public List<PartHold> holds() {
+        if (holds == null) {
+            holds = partHoldService.inForce();
+        }
+        return holds;
+    }
+
+    /** The goods that the open dialog is about. */
+    public String chosen() {
+        String row = pageAddress.text("row");
+        return holds().stream()
+                .filter(one -> one.id().equals(row))
+                .map(this::name)
+                .findFirst()
+                .orElse("");
+    }
+
+    public String name(PartHold hold) {
+        PartHold.Target target = hold.target();
+        return target.scope().equals(PartHold.LOT)
+                ? shell.say("trace.lot")
+                : target.first() == target.last()
+                        ? sources.name(target.target() + "/" + target.first())
+                        : new ItemNumberRange(target.target(), target.first(), target.last()).in(shell.text());
+    }
+
+    public String reason(PartHold hold) {
+        return StandardHoldReasons.translated(hold.reason(), shell.text());
+    }
+
+    public boolean mayLift(PartHold hold) {
+        return user.required().has(Role.BRAND_ADMIN)
+                && !hold.placedBy().equals(user.required().accountId());
+    }
+
+    public @Nullable String lift() {
+        if (words.isBlank() || words.length() > PartHoldService.REASON_CHARACTERS_MAX) {
+            return shell.refuseAt("words", shell.say("receiving.words"));
+        }
+        return partHoldService.lift(pageAddress.text("row"), words.strip())
+                ? shell.go("aside", "receiving.lifted")
+                : shell.refuse(shell.say("receiving.not-lifted"));
+    }
+
+    public String getWords() {
+        return words;
+    }
+
+    public void setWords(@Nullable String words) {
+        this.words = words == null ? "" : words;
+    }
+}

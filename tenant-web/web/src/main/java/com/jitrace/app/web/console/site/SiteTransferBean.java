@@ -1,0 +1,59 @@
+package com.jitrace.app.web.console.site;
+
+import com.jitrace.app.goods.movement.MovementService;
+import com.jitrace.app.goods.movement.command.TransferGoods;
+import com.jitrace.app.goods.recording.LastPlaceService;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.web.console.goods.MovementResultMessages;
+import com.jitrace.app.web.console.layout.PageAddress;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Moves scanned goods to one of the organisation's sites. */
+@Named
+@RequestScoped
+public class SiteTransferBean {
+    private final MovementService movementService;
+    private final LastPlaceService lastPlaceService;
+    private final MovementResultMessages movementResultMessages;
+    private final PageAddress pageAddress;
+    private final Shell shell;
+    private String codes = "";
+
+    @Inject
+    SiteTransferBean(
+            MovementService movementService,
+            LastPlaceService lastPlaceService,
+            MovementResultMessages movementResultMessages,
+            PageAddress pageAddress,
+            Shell shell) {
+        this.movementService = movementService;
+        this.lastPlaceService = lastPlaceService;
+        this.movementResultMessages = movementResultMessages;
+        this.pageAddress = pageAddress;
+        this.shell = shell;
+    }
+
+    public @Nullable String transfer() {
+        Optional<PlaceInput> to = lastPlaceService.ofSite(pageAddress.text("id"));
+        return to.isEmpty()
+                ? shell.refuse(shell.say("sites.unknown"))
+                : movementResultMessages.tell(
+                        "sites",
+                        "transfer",
+                        movementService.record(new TransferGoods(GoodsSelection.Codes.of(codes), to.get())));
+    }
+
+    public String getCodes() {
+        return codes;
+    }
+
+    public void setCodes(@Nullable String codes) {
+        this.codes = codes == null ? "" : codes;
+    }
+}

@@ -1,0 +1,158 @@
+package com.jitrace.app.web.console.trace;
+
+import com.jitrace.app.extension.LabelledValue;
+import com.jitrace.app.extension.PackStepService;
+import com.jitrace.app.geo.ImplausibleTravel;
+import com.jitrace.app.supply.source.PartSource;
+import com.jitrace.app.supply.trace.ObservationService;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.PartnerReportedSteps;
+import com.jitrace.app.sync.readmodel.UnitEvent;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.web.console.insight.TraceNames;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Words the visible journey of an item, with a remark at each event that is implausible after the previous one. */
+@Named
+@RequestScoped
+public class ItemJourneyView {
+    private static final String OBSERVE = "observe";
+
+    private final TraceNames names;
+    private final ObservationService observationService;
+    private final PackStepService packStepService;
+    private final PartSourceView sources;
+    private final Shell shell;
+
+    @Inject
+    ItemJourneyView(
+            TraceNames names,
+            ObservationService observationService,
+            PackStepService packStepService,
+            PartSourceView sources,
+            Shell shell) {
+        this.sources = sources;
+        this.packStepService = packStepService;
+        this.names = names;
+        this.observationService = observationService;
+        this.shell = shell;
+    }
+
+    /** What happened, with the values of industry packs. */
+    String what(List<ItemEvent> way, int index) {
+        Language language = shell.text().language();
+        Optional<PackStepService.StoredStep> stored = packStepService.stored(way.get(index), language);
+        return stored.flatMap(PackStepService.StoredStep::label)
+                        .map(label -> label.in(language))
+                        .or(() -> ofSupplier(way, index))
+                        .orElseGet(() -> movement(way, index))
+                + stored.stream()
+                        .flatMap(step -> step.values().stream())
+                        .map(one -> " · " + shell.say("packs.labelled", one.label(), one.value()))
+                        .collect(Collectors.joining());
+    }
+
+    /** The labels and hashes of a step's files. */
+    List<LabelledValue> files(ItemEvent step) {
+        return packStepService
+                .stored(step, shell.text().language())
+                .map(PackStepService.StoredStep::files)
+                .orElse(List.of());
+    }
+
+    /** For a step whose signer has not made the part: a stand-in's registration, or what a customer has entered for its supplier. */
+    private Optional<String> ofSupplier(List<ItemEvent> way, int index) {
+        ItemEvent step = way.get(index);
+        boolean registers = step.act().equals("commission");
+        boolean announces = step.isToItself()
+                && index > 0
+                && (way.get(index - 1).act().equals("commission")
+                        || !step.prior().addressee().isEmpty());
+        return (registers || announces ? sources.find(step.ref(), step.first()) : Optional.<PartSource>empty())
+                .filter(part -> part.entered().isPresent()
+                        || (registers && !part.maker().equals(part.supplier())))
+                .map(part -> shell.say(registers ? "way.registered-for" : "way.announced-for", part.maker()));
+    }
+
+    /** The chain has parts that stay at a gate as a shipment to oneself, and a refusal as a receipt and a shipment back. */
+    private String movement(List<ItemEvent> way, int index) {
+        ItemEvent step = way.get(index);
+        String partner = new PartnerReportedSteps(way).partner(index);
+        if (!partner.isEmpty() && !step.act().equals("pack") && step.sender().equals(step.author())) {
+            return shell.say("way.for-partner." + step.act(), names.party(partner));
+        }
+        if (step.isToItself() && !step.prior().addressee().isEmpty()) {
+            return shell.say("way.reclaimed", names.party(step.prior().addressee()));
+        }
+        if (step.isToItself()) {
+            return shell.say(
+                    way.subList(0, index).stream().anyMatch(step::followsReceipt)
+                            ? "way.kept-at-gate"
+                            : "way.transferred");
+        }
+        if (!step.sender().equals(step.author())) {
+            return shell.say("way.reclaimed", names.party(step.sender()));
+        }
+        if (index + 1 < way.size() && way.get(index + 1).refuses(step)) {
+            return shell.say("way.not-let-in");
+        }
+        if (isReturn(way, index)) {
+            return shell.say("way.sent-back");
+        }
+        String what = act(step.act(), step.leafIndex());
+        return step.act().equals(OBSERVE) && !step.viaUnit().isEmpty() ? shell.say("way.of-unit", what) : what;
+    }
+
+    /** Whether the step ships the item to the party from which it came. */
+    private static boolean isReturn(List<ItemEvent> way, int index) {
+        ItemEvent step = way.get(index);
+        return step.act().equals("ship")
+                && way.subList(0, index).reversed().stream()
+                        .filter(before -> before.act().equals("ship") && !before.isToItself())
+                        .findFirst()
+                        .filter(before -> before.author().equals(step.toParty())
+                                && before.toParty().equals(step.author()))
+                        .isPresent();
+    }
+
+    String what(UnitEvent step) {
+        return act(step.act(), step.leafIndex());
+    }
+
+    /** Other programs can write kinds of observations for which there are no words here. */
+    public String act(String act, long leaf) {
+        Optional<String> kind = act.equals(OBSERVE) ? observationService.read(leaf) : Optional.empty();
+        return kind.map(code -> shell.text().has("observed." + code)
+                        ? shell.say("observed." + code)
+                        : shell.say("way.observed", code))
+                .orElseGet(() -> shell.say("act." + act));
+    }
+
+    /**
+     * The remarks.
+     *
+     * @return a sentence by the index of its event in the journey, from 0
+     */
+    Map<Integer, String> jumps(List<ItemEvent> way) {
+        Map<Integer, String> said = new HashMap<>();
+        ImplausibleTravel.in(way.stream()
+                        .map(event -> new ImplausibleTravel.Step(event.region(), event.happenedAt()))
+                        .toList())
+                .forEach(jump -> said.put(
+                        jump.to(),
+                        shell.say(
+                                "way.jump",
+                                names.place(way.get(jump.from()).region()),
+                                jump.kilometres(),
+                                jump.minutes())));
+        return said;
+    }
+}

@@ -1,0 +1,22 @@
+package com.jitrace.app.web.rest;
+
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.List;
+import java.util.Set;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+/**
+ * What binding a body to its record does not show.
+ *
+ * @param ignored the fields that are unknown or not used, in the order of the request
+ * @param nulls the fields that were sent with the JSON value null
+ */
+@Schema(name = "SentFields")
+public record SentRequestFields(List<String> ignored, Set<String> nulls) {
+    static final String ATTRIBUTE = "jitrace.sent-fields";
+
+    /** Those of a request whose body was bound to a record. */
+    public static SentRequestFields of(HttpServletRequest request) {
+        return (SentRequestFields) request.getAttribute(ATTRIBUTE);
+    }
+}
