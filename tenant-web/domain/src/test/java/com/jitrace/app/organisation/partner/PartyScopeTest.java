@@ -26,6 +26,10 @@ class PartyScopeTest {
         }
 
         assertThat(callers)
-                .containsExactlyInAnyOrder("AdmissionService", "PartnerRequestCreator", "PartnerRegistrationDelivery", "PartnershipOfferService");
+                .containsExactlyInAnyOrder(
+                        "AdmissionService",
+                        "PartnerRequestCreator",
+                        "PartnerRegistrationDelivery",
+                        "PartnershipOfferService");
     }
 }

@@ -30,8 +30,8 @@ class EpcisKillsIT {
     /** Accepting, planning, three waves that are sent and settled, storing, and the commitment twice. */
     private static final int PLACES = 22;
 
-    private static final Set<String> WRITERS =
-            Set.of("EpcisCaptureService.start", "OpenCapture.change", "LateCommit.commit", "EventAnchorTask.advanceOne");
+    private static final Set<String> WRITERS = Set.of(
+            "EpcisCaptureService.start", "OpenCapture.change", "LateCommit.commit", "EventAnchorTask.advanceOne");
     private static final TestBrand BRAND = TestBrand.fresh("Killed");
     private static final String DEALER = EpcisEvent.PARTY_URN + BRAND.partner().party;
     private static final TestEpcis MAKER = new TestEpcis(BRAND.admin);

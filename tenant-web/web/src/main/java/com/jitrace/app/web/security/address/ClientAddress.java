@@ -1,6 +1,5 @@
 package com.jitrace.app.web.security.address;
 
-
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.InetAddress;
 import java.util.Collections;
