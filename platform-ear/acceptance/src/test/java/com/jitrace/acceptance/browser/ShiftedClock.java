@@ -30,7 +30,7 @@ import net.bytebuddy.jar.asm.Opcodes;
  */
 record ShiftedClock(Duration offset) {
     private static final List<String> CLOCK_SOURCES =
-            List.of("com/jitrace/app/start/Provided.class", "com/jitrace/chain/wiring/ChainNode.class");
+            List.of("com/jitrace/app/start/InfrastructureProducers.class", "com/jitrace/chain/wiring/ChainNode.class");
     private static final String CLOCK = "java/time/Clock";
 
     /** Shifts by whole minutes, which are whole steps of an authenticator app. */
