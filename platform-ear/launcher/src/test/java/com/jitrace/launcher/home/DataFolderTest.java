@@ -43,7 +43,7 @@ class DataFolderTest {
             Path copy = Files.createDirectories(root.resolve("other/run")).resolve("processes");
             Files.writeString(copy, record);
             DataFolder.open(root.resolve("other"), said::add).close();
-            assertThat(child.alive()).isFalse();
+            assertThat(child.identity().alive()).isFalse();
         }
         assertThat(said).singleElement().asString().contains("stopped mariadbd");
         assertThat(foreign.isAlive()).isTrue();
@@ -90,6 +90,17 @@ class DataFolderTest {
             assertThat(root.resolve("kept")).exists();
         }
         assertThat(root.resolve("run/old-tmp")).doesNotExist();
+    }
+
+    @Test
+    void aLinkInPlaceOfTheTemporaryFolderBlocksNoLaterOpening() throws IOException {
+        Files.createDirectories(root.resolve("scratch"));
+        Files.createSymbolicLink(root.resolve("tmp"), Path.of("scratch"));
+        DataFolder.open(root, said::add).close();
+        try (DataFolder folder = DataFolder.open(root, said::add)) {
+            assertThat(folder.tmp()).isEmptyDirectory();
+        }
+        assertThat(root.resolve("scratch")).exists();
     }
 
     @Test
