@@ -1,4 +1,4 @@
-@param com.jitrace.app.web.template.PageParts parts
+@param com.jitrace.app.web.template.TemplateContext parts
 @for(var line : parts.filings())
   @if(line.address().isEmpty())
     <p data-testid="filing-${line.id()}">${line.text()}</p>

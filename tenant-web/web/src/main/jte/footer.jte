@@ -1,6 +1,6 @@
 @param com.jitrace.app.text.Texts text
 @param com.jitrace.app.web.template.LegalLinks legal
-@param com.jitrace.app.web.template.PageParts parts
+@param com.jitrace.app.web.template.TemplateContext parts
 <footer>
   <p>${text.say("page.footer")}</p>
   @for(var link : legal.in(text))

@@ -2,7 +2,7 @@
 @param String title
 @param java.util.List<com.jitrace.app.governance.legal.LegalText> pages
 @param com.jitrace.app.web.template.LegalLinks legal
-@param com.jitrace.app.web.template.PageParts parts
+@param com.jitrace.app.web.template.TemplateContext parts
 <!DOCTYPE html>
 <html lang="${text.language().tag()}">
 <head>

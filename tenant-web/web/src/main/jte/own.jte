@@ -1,7 +1,7 @@
 @param com.jitrace.app.text.Texts text
 @param java.util.List<com.jitrace.app.web.publicpage.prooflink.ProofLinkPage> links
 @param com.jitrace.app.web.template.LegalLinks legal
-@param com.jitrace.app.web.template.PageParts parts
+@param com.jitrace.app.web.template.TemplateContext parts
 <!DOCTYPE html>
 <html lang="${text.language().tag()}" dir="${text.language().direction()}">
 <head>

@@ -1,5 +1,5 @@
 @param com.jitrace.app.web.publicpage.ItemPage page
-@param com.jitrace.app.web.template.PageParts parts
+@param com.jitrace.app.web.template.TemplateContext parts
 !{var text = page.text();}
 !{var owning = page.owning();}
 @if(!owning.key().isEmpty())

@@ -1,5 +1,5 @@
 @param com.jitrace.app.web.publicpage.ItemPage page
-@param com.jitrace.app.web.template.PageParts parts
+@param com.jitrace.app.web.template.TemplateContext parts
 !{var text = page.text();}
 <details id="check" data-genesis="${parts.genesis()}" data-verifier="${parts.integrity("verifier.js")}"
     data-proved="${parts.integrity("proved.js")}" data-facts="${page.itemFacts().isEmpty() ? null : parts.integrity("facts.js")}"

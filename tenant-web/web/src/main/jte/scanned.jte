@@ -1,5 +1,5 @@
 @param com.jitrace.app.web.publicpage.ItemPage page
-@param com.jitrace.app.web.template.PageParts parts
+@param com.jitrace.app.web.template.TemplateContext parts
 !{var offers = page.productSection().offer();}
 @if(page.sealSection().opens() || !offers.isEmpty())
   <section class="card" data-testid="scanned">

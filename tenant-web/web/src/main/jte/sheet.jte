@@ -4,7 +4,7 @@
 @param java.util.List<String> done
 @param java.util.List<String> faults
 @param com.jitrace.app.web.template.LegalLinks legal
-@param com.jitrace.app.web.template.PageParts parts
+@param com.jitrace.app.web.template.TemplateContext parts
 !{var language = text.language();}
 <!DOCTYPE html>
 <html lang="${language.tag()}">

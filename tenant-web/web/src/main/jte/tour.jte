@@ -1,6 +1,6 @@
 @param com.jitrace.app.text.Texts text
 @param com.jitrace.app.start.demo.DemoTour tour
-@param com.jitrace.app.web.template.PageParts parts
+@param com.jitrace.app.web.template.TemplateContext parts
 <!DOCTYPE html>
 <html lang="${text.language().tag()}">
 <head>

@@ -2,7 +2,7 @@
 @param com.jitrace.app.text.Texts text
 @param com.jitrace.app.web.publicpage.trust.TrustPage page
 @param com.jitrace.app.web.template.LegalLinks legal
-@param com.jitrace.app.web.template.PageParts parts
+@param com.jitrace.app.web.template.TemplateContext parts
 !{var network = page.network();}
 <!DOCTYPE html>
 <html lang="${text.language().tag()}">

@@ -20,7 +20,7 @@
   <filter><filter-name>deadline</filter-name><filter-class>com.jitrace.app.web.monitoring.PublicDeadlineFilter</filter-class></filter>
   <filter><filter-name>verification-file</filter-name><filter-class>com.jitrace.app.web.publicpage.VerificationFileFilter</filter-class></filter>
   <filter><filter-name>brand-domain</filter-name><filter-class>com.jitrace.app.web.publicpage.BrandDomainFilter</filter-class></filter>
-  <filter><filter-name>support</filter-name><filter-class>com.jitrace.app.web.security.SupportFilter</filter-class></filter>
+  <filter><filter-name>support</filter-name><filter-class>com.jitrace.app.web.security.SupportAccessFilter</filter-class></filter>
   <filter><filter-name>gate</filter-name><filter-class>com.jitrace.app.web.security.SecurityFilter</filter-class></filter>
   <filter><filter-name>projection</filter-name><filter-class>com.jitrace.app.web.security.signin.ProjectionFilter</filter-class></filter>
   <filter><filter-name>idempotency</filter-name><filter-class>com.jitrace.app.web.security.IdempotencyFilter</filter-class></filter>

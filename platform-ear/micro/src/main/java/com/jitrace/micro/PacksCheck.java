@@ -1,7 +1,7 @@
 package com.jitrace.micro;
 
-import com.jitrace.app.extension.InstalledConnectors;
-import com.jitrace.app.extension.InstalledPacks;
+import com.jitrace.app.extension.InstalledConnectorRegistry;
+import com.jitrace.app.extension.InstalledPackRegistry;
 import com.jitrace.app.extension.PackDescription;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

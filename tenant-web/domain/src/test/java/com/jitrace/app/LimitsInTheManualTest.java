@@ -35,7 +35,7 @@ class LimitsInTheManualTest {
                 "docs/protect/labels.md; {goods.label.LabelDesignService.DESIGNS_MAX} designs",
                 "docs/protect/labels.md; within {goods.printing.PrintFileJob.KEPT} days",
                 "docs/protect/labels.md; up to {goods.printing.PrintOrder.DOWNLOADS_MAX} downloads",
-                "docs/protect/labels.md; {goods.printing.WasteList.ENTRIES_MAX} codes or ranges",
+                "docs/protect/labels.md; {goods.printing.WastedLabelList.ENTRIES_MAX} codes or ranges",
                 "docs/protect/labels.md; up to {goods.label.logistic.LogisticLabelService.LISTED_CASES_MAX} cases",
                 "docs/operate/run.md; `Idempotency-Key` | {organisation.idempotency.IdempotencyTables.IDEMPOTENCY_KEPT} |",
                 "docs/operate/run.md; never recorded | {organisation.importing.ImportTables.FILE_IMPORT_KEPT} |",
@@ -81,7 +81,7 @@ class LimitsInTheManualTest {
                 "docs/integrate/epcis.md; each step | {exchange.epcis.step.EpcisStepPlan.ITEM_STEPS_MAX}",
                 "docs/integrate/epcis.md; | {exchange.epcis.capture.EpcisCaptureService.OPEN_CAPTURES_MAX}, then 429",
                 "docs/integrate/epcis.md; | {exchange.epcis.capture.EpcisCaptureService.STORED_CHARACTERS_MAX} characters",
-                "docs/integrate/epcis.md; {exchange.epcis.query.EventQuery.PARAMETERS_MAX} parameters, {exchange.epcis.query.EventQuery.VALUES_MAX} values",
+                "docs/integrate/epcis.md; {exchange.epcis.query.EpcisEventQuery.PARAMETERS_MAX} parameters, {exchange.epcis.query.EpcisEventQuery.VALUES_MAX} values",
                 "docs/integrate/epcis.md; | {exchange.epcis.query.EpcisNamedQueryService.QUERIES_MAX}, {exchange.epcis.subscription.EpcisSubscriptionService.SUBSCRIPTIONS_MAX} |",
                 "docs/integrate/epcis.md; about {exchange.epcis.query.EpcisEventQueries.EXAMINED_EVENTS_MAX} events",
                 "docs/integrate/epcis.md; more than {exchange.epcis.history.RecordedEntryEvent.LISTED_ITEMS_MAX} items",
@@ -130,7 +130,7 @@ class LimitsInTheManualTest {
                 "docs/integrate/imports.md; | packing line | {goods.packing.LineImporter.ROWS_MAX} |",
                 "docs/integrate/imports.md; | part records | {supply.registration.PartRecordFile.ROWS_MAX} |",
                 "docs/integrate/imports.md; | wasted labels | {goods.printing.WasteImporter.ROWS_MAX} |",
-                "docs/integrate/imports.md; | passports | {passport.format.PassportFile.ROWS_MAX} |",
+                "docs/integrate/imports.md; | passports | {passport.format.PassportImportFile.ROWS_MAX} |",
                 "docs/integrate/imports.md; {table.ImportTableLimits.CELLS_MAX} cells"
             })
     void aLimitIsTheConstantOfTheCode(String page, String text) throws Exception {

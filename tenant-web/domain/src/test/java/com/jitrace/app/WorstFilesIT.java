@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.exchange.epcis.format.EpcisDocument;
 import com.jitrace.app.exchange.epcis.format.EpcisException;
-import com.jitrace.app.goods.media.CleanPhoto;
+import com.jitrace.app.goods.media.ReencodedPhoto;
 import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.rules.WorstDocuments;
@@ -114,7 +114,7 @@ class WorstFilesIT {
                 return switch (reader) {
                     case "table" -> SALES.read(in.readAllBytes()).rows().size() + " rows";
                     case "epcis" -> EpcisDocument.read(in).events().size() + " events";
-                    default -> CleanPhoto.of(in.readAllBytes()).isPresent() ? "read" : "refused";
+                    default -> ReencodedPhoto.of(in.readAllBytes()).isPresent() ? "read" : "refused";
                 };
             } catch (UnreadableTableException | EpcisException refused) {
                 return String.valueOf(refused.getMessage());

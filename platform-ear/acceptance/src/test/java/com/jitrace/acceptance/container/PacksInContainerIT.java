@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.jitrace.acceptance.ServerStarts;
 import com.jitrace.app.extension.ConnectorDescription;
-import com.jitrace.app.extension.InstalledConnectors;
-import com.jitrace.app.extension.InstalledPacks;
+import com.jitrace.app.extension.InstalledConnectorRegistry;
+import com.jitrace.app.extension.InstalledPackRegistry;
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.extension.PackRunner;
 import com.jitrace.micro.PacksCheck;
@@ -61,7 +61,7 @@ class PacksInContainerIT {
                         PackRunner.class,
                         PackDescription.class,
                         SystemClock.class)
-                .addClass("com.jitrace.app.extension.AnswerTooLarge")
+                .addClass("com.jitrace.app.extension.PackAnswerTooLargeException")
                 .addAsWebInfResource(EmptyAsset.INSTANCE, "beans.xml")
                 .addAsResource(file(root, "tenant-web/domain/src/main/resources/weld.properties"))
                 .addAsLibraries(

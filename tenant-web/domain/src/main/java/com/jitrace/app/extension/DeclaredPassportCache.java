@@ -16,24 +16,24 @@ import java.util.concurrent.ConcurrentHashMap;
 public class DeclaredPassportCache {
     private static final Duration DECLARED_WITHIN = Duration.ofSeconds(2);
 
-    private final InstalledPacks installed;
+    private final InstalledPackRegistry installedPackRegistry;
     private final EnabledPackCache enabledPackCache;
     private final Duration limit;
     private final Map<String, Optional<PassportType>> answers = new ConcurrentHashMap<>();
 
     @Inject
-    DeclaredPassportCache(InstalledPacks installed, EnabledPackCache enabledPackCache) {
-        this(installed, enabledPackCache, DECLARED_WITHIN);
+    DeclaredPassportCache(InstalledPackRegistry installedPackRegistry, EnabledPackCache enabledPackCache) {
+        this(installedPackRegistry, enabledPackCache, DECLARED_WITHIN);
     }
 
-    DeclaredPassportCache(InstalledPacks installed, EnabledPackCache enabledPackCache, Duration limit) {
+    DeclaredPassportCache(InstalledPackRegistry installedPackRegistry, EnabledPackCache enabledPackCache, Duration limit) {
         this.limit = limit;
-        this.installed = installed;
+        this.installedPackRegistry = installedPackRegistry;
         this.enabledPackCache = enabledPackCache;
     }
 
     public Optional<DeclaredPassport> ofPack(String id) {
-        return installed.find(id).flatMap(this::declaredBy);
+        return installedPackRegistry.find(id).flatMap(this::declaredBy);
     }
 
     /** Those of the packs that the brand has switched on. Call it outside a transaction. */
@@ -45,7 +45,7 @@ public class DeclaredPassportCache {
 
     private Optional<DeclaredPassport> declaredBy(PackDescription pack) {
         if (!answers.containsKey(pack.id())) {
-            installed
+            installedPackRegistry
                     .call(pack, "passport", limit, IndustryPack::passport)
                     .ifPresent(answer -> answers.put(pack.id(), answer));
         }

@@ -21,7 +21,7 @@ public class EnabledPackCache {
             "pack_choice",
             RuleSetRepository.TABLE);
 
-    private final InstalledPacks installed;
+    private final InstalledPackRegistry installedPackRegistry;
     private final Databases databases;
     private final QueryCache cache;
     private final RuleSetRepository ruleSets;
@@ -29,13 +29,13 @@ public class EnabledPackCache {
 
     @Inject
     EnabledPackCache(
-            InstalledPacks installed,
+            InstalledPackRegistry installedPackRegistry,
             Databases databases,
             QueryCache cache,
             RuleSetRepository ruleSets,
             BrandPackSettingsRepository brandPackSettingsRepository) {
         this.ruleSets = ruleSets;
-        this.installed = installed;
+        this.installedPackRegistry = installedPackRegistry;
         this.databases = databases;
         this.cache = cache;
         this.brandPackSettingsRepository = brandPackSettingsRepository;
@@ -52,7 +52,7 @@ public class EnabledPackCache {
                 CHOSEN,
                 List.of(),
                 () -> new BrandPacks(
-                        installed.all(),
+                        installedPackRegistry.all(),
                         brandPackSettingsRepository.all(),
                         ruleSets.inForce().map(OwnRules::of).orElse(OwnRules.NONE)));
     }

@@ -29,7 +29,7 @@ final class PackAnswerWording {
     }
 
     /** @param languages a consumer's, best first */
-    PackAnswerWording(PackItem item, List<Locale> languages) {
+    PackAnswerWording(PackItemView item, List<Locale> languages) {
         Texts reader = Texts.forTags(languages.stream().map(Locale::toLanguageTag));
         this.texts = item.pack().texts(languages);
         this.translation = phrase -> item.translated(phrase, reader);
@@ -37,7 +37,7 @@ final class PackAnswerWording {
 
     static String atMost(int charactersMax, String text) {
         if (text.length() > charactersMax) {
-            throw new AnswerTooLarge(text.length() + " characters, at most " + charactersMax);
+            throw new PackAnswerTooLargeException(text.length() + " characters, at most " + charactersMax);
         }
         return text;
     }
@@ -91,7 +91,7 @@ final class PackAnswerWording {
         };
         rows += count;
         if (rows > ROWS_MAX) {
-            throw new AnswerTooLarge("more than " + ROWS_MAX + " rows");
+            throw new PackAnswerTooLargeException("more than " + ROWS_MAX + " rows");
         }
         return count > 0;
     }
@@ -140,7 +140,7 @@ final class PackAnswerWording {
     private String counted(String text) {
         characters += text.length() + 1L;
         if (characters > CHARACTERS_MAX) {
-            throw new AnswerTooLarge("more than " + CHARACTERS_MAX + " characters");
+            throw new PackAnswerTooLargeException("more than " + CHARACTERS_MAX + " characters");
         }
         return text;
     }

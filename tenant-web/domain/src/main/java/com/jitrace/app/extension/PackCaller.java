@@ -35,16 +35,16 @@ public class PackCaller {
     /** The code of a problem or finding when the pack has failed. */
     public static final String NOT_CHECKED = "packs.not-checked";
 
-    private final InstalledPacks packs;
+    private final InstalledPackRegistry installedPackRegistry;
     private final Duration limit;
 
     @Inject
-    PackCaller(InstalledPacks packs) {
-        this(packs, CALL_MAX);
+    PackCaller(InstalledPackRegistry installedPackRegistry) {
+        this(installedPackRegistry, CALL_MAX);
     }
 
-    PackCaller(InstalledPacks packs, Duration limit) {
-        this.packs = packs;
+    PackCaller(InstalledPackRegistry installedPackRegistry, Duration limit) {
+        this.installedPackRegistry = installedPackRegistry;
         this.limit = limit;
     }
 
@@ -55,7 +55,7 @@ public class PackCaller {
         if (!single.isEmpty() || pack.isOwn()) {
             return single;
         }
-        return packs.call(pack, "checkTogether", limit, code -> {
+        return installedPackRegistry.call(pack, "checkTogether", limit, code -> {
                     List<Problem> problems = PackRunner.atMost(
                             PackDescription.DECLARATIONS_MAX,
                             code.checkTogether(
@@ -70,7 +70,7 @@ public class PackCaller {
                 .orElse(List.of(Problem.of(pack.id(), NOT_CHECKED, pack.id())));
     }
 
-    public List<PackFinding> checkStep(PackItem item, ProcessStep step) {
+    public List<PackFinding> checkStep(PackItemView item, ProcessStep step) {
         return findings(item, "checkStep", code -> code.checkStep(step, item.context(), item.circumstances()))
                 .orElseGet(() -> List.of(PackFinding.ofFailure(
                         item.pack(),
@@ -79,14 +79,14 @@ public class PackCaller {
     }
 
     /** The same, with the {@link PackReleaseRules} for an item that had no release. */
-    public List<PackFinding> checkStepAndRelease(PackItem item, ProcessStep step) {
+    public List<PackFinding> checkStepAndRelease(PackItemView item, ProcessStep step) {
         return PackReleaseRules.withImpliedRelease(item, step).stream()
                 .flatMap(one -> checkStep(item, one).stream())
                 .distinct()
                 .toList();
     }
 
-    public List<PackFinding> reactTo(PackItem item) {
+    public List<PackFinding> reactTo(PackItemView item) {
         return findings(
                         item,
                         "reactTo",
@@ -95,7 +95,7 @@ public class PackCaller {
     }
 
     /** A failure is said, because the missing reason may be a warning. */
-    public List<PackFinding> verdictReasons(PackItem item) {
+    public List<PackFinding> verdictReasons(PackItemView item) {
         PackDescription pack = item.pack();
         return call(
                         item,
@@ -113,7 +113,7 @@ public class PackCaller {
     }
 
     /** "" for a label without one; empty when the pack fails. */
-    public Optional<String> labelVintage(PackItem item) {
+    public Optional<String> labelVintage(PackItemView item) {
         return call(
                 item,
                 "labelVintage",
@@ -123,7 +123,7 @@ public class PackCaller {
     }
 
     /** @param languages the reader's, best first */
-    public List<PackPageSection> consumerSections(PackItem item, List<Locale> languages) {
+    public List<PackPageSection> consumerSections(PackItemView item, List<Locale> languages) {
         return call(
                         item,
                         "consumerSections",
@@ -132,7 +132,7 @@ public class PackCaller {
     }
 
     /** Empty when the pack fails. */
-    public Optional<List<PackPageSection>> electronicLabel(PackItem item, List<Locale> languages) {
+    public Optional<List<PackPageSection>> electronicLabel(PackItemView item, List<Locale> languages) {
         return call(
                 item,
                 "electronicLabel",
@@ -140,7 +140,7 @@ public class PackCaller {
     }
 
     /** Empty when the pack fails. */
-    public Optional<List<String>> labelLines(PackItem item, Locale language) {
+    public Optional<List<String>> labelLines(PackItemView item, Locale language) {
         return call(
                 item,
                 "labelLines",
@@ -153,12 +153,12 @@ public class PackCaller {
                         .toList());
     }
 
-    public boolean requiresQrCode(PackItem item) {
+    public boolean requiresQrCode(PackItemView item) {
         return call(item, "requiresQrCode", IndustryPack::requiresQrCode).orElse(false);
     }
 
     /** The rows for the item's newest step; empty when the pack fails. */
-    public Optional<List<List<String>>> reportRows(PackItem item, Report report, Report.Goods goods, Locale language) {
+    public Optional<List<List<String>>> reportRows(PackItemView item, Report report, Report.Goods goods, Locale language) {
         return call(
                 item,
                 "reportRows",
@@ -171,7 +171,7 @@ public class PackCaller {
 
     /** Empty when the pack fails. */
     public Optional<List<DocumentValue>> passportDocument(PackDescription pack, String form, PassportView passport) {
-        return packs.call(
+        return installedPackRegistry.call(
                 pack,
                 "passportDocument",
                 limit,
@@ -179,7 +179,7 @@ public class PackCaller {
     }
 
     private Optional<List<PackFinding>> findings(
-            PackItem item, String method, Function<IndustryPack, List<Finding>> call) {
+            PackItemView item, String method, Function<IndustryPack, List<Finding>> call) {
         return call(
                 item,
                 method,
@@ -189,15 +189,15 @@ public class PackCaller {
     }
 
     /** Own rules run on the caller's thread, because all brands would otherwise share the few slots of one pack. */
-    private <T> Optional<T> call(PackItem item, String method, Function<IndustryPack, T> call) {
+    private <T> Optional<T> call(PackItemView item, String method, Function<IndustryPack, T> call) {
         return item.enabled()
                 .own()
                 .map(own -> call.apply(own.pack()))
-                .or(() -> packs.call(item.pack(), method, limit, call));
+                .or(() -> installedPackRegistry.call(item.pack(), method, limit, call));
     }
 
     /** Many of a brand's rules can fire at once, which is no fault. */
-    private static List<Finding> bounded(PackItem item, List<Finding> findings) {
+    private static List<Finding> bounded(PackItemView item, List<Finding> findings) {
         return item.pack().isOwn()
                 ? findings.stream()
                         .sorted(Comparator.comparing(Finding::severity))

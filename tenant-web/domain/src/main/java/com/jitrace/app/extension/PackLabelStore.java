@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
 /** Words stored values. The labels of each pack are stored at each start, so that its values stay readable when it is gone. Call it outside transactions. */
 @ApplicationScoped
 public class PackLabelStore implements BackgroundWorker {
-    private final InstalledPacks installed;
+    private final InstalledPackRegistry installedPackRegistry;
     private final Databases databases;
     private final PackLabelRepository packLabelRepository;
     private @Nullable Map<String, String> labels;
 
     @Inject
-    PackLabelStore(InstalledPacks installed, Databases databases, PackLabelRepository packLabelRepository) {
-        this.installed = installed;
+    PackLabelStore(InstalledPackRegistry installedPackRegistry, Databases databases, PackLabelRepository packLabelRepository) {
+        this.installedPackRegistry = installedPackRegistry;
         this.databases = databases;
         this.packLabelRepository = packLabelRepository;
     }
@@ -69,7 +69,7 @@ public class PackLabelStore implements BackgroundWorker {
      * @param step {@code pack.step}
      */
     public String ofStep(BrandPacks packs, String step, Language language) {
-        return Stream.concat(installed.all().stream(), Stream.of(packs.own().description()))
+        return Stream.concat(installedPackRegistry.all().stream(), Stream.of(packs.own().description()))
                 .flatMap(pack -> pack
                         .businessStep(step)
                         .map(known -> pack.texts(language.locale()).say(Phrase.key(known.labelKey())))
@@ -108,7 +108,7 @@ public class PackLabelStore implements BackgroundWorker {
     private Map<String, String> store() {
         Map<String, Map<String, String>> byPack = new HashMap<>();
         packLabelRepository.all().forEach(row -> byPack.put(row.getKey(), CanonicalValueJson.read(row.getValue())));
-        for (PackDescription pack : installed.all()) {
+        for (PackDescription pack : installedPackRegistry.all()) {
             Map<String, String> merged = new HashMap<>(byPack.getOrDefault(pack.id(), Map.of()));
             Language.CONSOLE.stream().forEach(language -> add(merged, pack, language));
             if (!merged.equals(byPack.put(pack.id(), merged))) {

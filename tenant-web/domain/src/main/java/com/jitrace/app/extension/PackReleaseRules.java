@@ -24,7 +24,7 @@ public final class PackReleaseRules {
     }
 
     /** The step, and the release that it stands for, if any. */
-    static List<ProcessStep> withImpliedRelease(PackItem item, ProcessStep step) {
+    static List<ProcessStep> withImpliedRelease(PackItemView item, ProcessStep step) {
         List<ProcessStep> past = item.context().steps();
         boolean takenIn =
                 step.by().isBrand() && (step.is(Act.RECEIVE) || step.name().equals("build-in"));

@@ -63,7 +63,7 @@ public class PackRunner {
     /** A copy of a pack's list, whose own class could run the pack's code later. */
     static <T> List<T> atMost(int elementsMax, List<T> list) {
         if (list.size() > elementsMax) {
-            throw new AnswerTooLarge(list.size() + " elements, at most " + elementsMax);
+            throw new PackAnswerTooLargeException(list.size() + " elements, at most " + elementsMax);
         }
         return List.copyOf(list);
     }

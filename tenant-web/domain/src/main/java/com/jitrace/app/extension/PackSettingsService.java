@@ -21,7 +21,7 @@ import java.util.Optional;
 public class PackSettingsService {
     private final UnitOfWork unitOfWork;
     private final EnabledPackCache enabledPackCache;
-    private final InstalledPacks installed;
+    private final InstalledPackRegistry installedPackRegistry;
     private final SecurityLog log;
     private final BrandPackSettingsRepository brandPackSettingsRepository;
     private final PackCursorRepository packCursorRepository;
@@ -30,13 +30,13 @@ public class PackSettingsService {
     PackSettingsService(
             UnitOfWork unitOfWork,
             EnabledPackCache enabledPackCache,
-            InstalledPacks installed,
+            InstalledPackRegistry installedPackRegistry,
             SecurityLog log,
             BrandPackSettingsRepository brandPackSettingsRepository,
             PackCursorRepository packCursorRepository) {
         this.unitOfWork = unitOfWork;
         this.enabledPackCache = enabledPackCache;
-        this.installed = installed;
+        this.installedPackRegistry = installedPackRegistry;
         this.log = log;
         this.brandPackSettingsRepository = brandPackSettingsRepository;
         this.packCursorRepository = packCursorRepository;
@@ -55,7 +55,7 @@ public class PackSettingsService {
 
     /** Switching off keeps the stored settings, and is also possible for a pack that is gone. */
     public SaveResult choose(BrandPackSettings typed) {
-        Optional<PackDescription> pack = installed.find(typed.pack());
+        Optional<PackDescription> pack = installedPackRegistry.find(typed.pack());
         if (pack.isEmpty() && (typed.enabled() || own().choice(typed.pack()).isEmpty())) {
             return SaveResult.NotStored.of("pack", "packs.not-installed", typed.pack());
         }

@@ -81,7 +81,7 @@ public class AdmissionService {
         String party = organisationDirectory.party(home, home, "operator").id();
         PartyKey key = partyKey(home, home, party);
         return Optional.of(proposalService.propose(
-                Proposal.Kind.OPERATOR,
+                GovernanceProposal.Kind.OPERATOR,
                 name,
                 List.of(new com.jitrace.chain.entry.Party(
                         List.of(),
@@ -124,7 +124,7 @@ public class AdmissionService {
                 .with("login", first.login())
                 .with("contact", first.contact());
         return proposalService.propose(
-                Proposal.Kind.BRAND,
+                GovernanceProposal.Kind.BRAND,
                 brand.name() + ", " + grant.codes(),
                 statements,
                 first.application().isEmpty() ? content : content.with("application", first.application()));
@@ -136,7 +136,7 @@ public class AdmissionService {
         String party = organisationDirectory.brandParty(brand);
         foundOperator(unitOfWork.user().organisationName());
         return proposalService.propose(
-                Proposal.Kind.LICENCE,
+                GovernanceProposal.Kind.LICENCE,
                 known.name() + ", " + grant.codes(),
                 List.of(licence(party, grant)),
                 CanonicalJson.EMPTY.with("brand", brand.value()));
@@ -163,7 +163,7 @@ public class AdmissionService {
             return true;
         });
         return Optional.of(proposalService.propose(
-                Proposal.Kind.PARTNER,
+                GovernanceProposal.Kind.PARTNER,
                 organisation.name() + " → " + tenant.name(),
                 List.of(com.jitrace.chain.entry.Party.partner(party, nameCommit, key.keyId(), base64(key))),
                 CanonicalJson.EMPTY

@@ -13,25 +13,25 @@ import java.util.Optional;
 @Allowed(Role.OPERATOR)
 public class ApplicationDecisionService {
     /** Most rows in one list. */
-    public static final int ROWS_MAX = ApplicationWorkflow.ROWS_MAX;
+    public static final int ROWS_MAX = BrandApplicationWorkflow.ROWS_MAX;
 
     private final ApplicationDomainValidator applicationDomainValidator;
     private final BrandApplicationService brandApplicationService;
 
     private final AdmissionService admissionService;
-    private final ApplicationWorkflow applicationWorkflow;
+    private final BrandApplicationWorkflow brandApplicationWorkflow;
 
     @Inject
     ApplicationDecisionService(
             ApplicationDomainValidator applicationDomainValidator,
             BrandApplicationService brandApplicationService,
             AdmissionService admissionService,
-            ApplicationWorkflow applicationWorkflow) {
+            BrandApplicationWorkflow brandApplicationWorkflow) {
 
         this.applicationDomainValidator = applicationDomainValidator;
         this.brandApplicationService = brandApplicationService;
         this.admissionService = admissionService;
-        this.applicationWorkflow = applicationWorkflow;
+        this.brandApplicationWorkflow = brandApplicationWorkflow;
     }
 
     /** Applications, open ones first. */
@@ -41,12 +41,12 @@ public class ApplicationDecisionService {
 
     /** The same after the first {@code offset}. */
     public List<BrandApplication> all(int offset) {
-        return applicationWorkflow.all(offset);
+        return brandApplicationWorkflow.all(offset);
     }
 
     /** Open applications, the oldest first. */
     public List<BrandApplication> open() {
-        return applicationWorkflow.open();
+        return brandApplicationWorkflow.open();
     }
 
     /** Tries to validate the domain now, and returns the application afterwards; empty when there is none. */
@@ -60,11 +60,11 @@ public class ApplicationDecisionService {
      * @param licenceSeen whether the operator has seen the brand's GS1 licence; otherwise it is refused
      */
     public ProposalService.Outcome propose(String id, AdmissionService.Grant grant, boolean licenceSeen) {
-        Optional<BrandApplication> known = applicationWorkflow.find(id);
+        Optional<BrandApplication> known = brandApplicationWorkflow.find(id);
         Optional<String> fault =
                 known.map(application -> fault(application, licenceSeen)).orElse(Optional.of("applications.unknown"));
         if (fault.isPresent()
-                || !applicationWorkflow.move(id, BrandApplication.State.OPEN, BrandApplication.State.PROPOSED)) {
+                || !brandApplicationWorkflow.move(id, BrandApplication.State.OPEN, BrandApplication.State.PROPOSED)) {
             return new ProposalService.NotTaken(fault.orElse("applications.not-open"));
         }
         BrandApplication application = known.orElseThrow();
@@ -106,6 +106,6 @@ public class ApplicationDecisionService {
 
     /** Declines an application; false when it is not open. */
     public boolean decline(String id) {
-        return applicationWorkflow.move(id, BrandApplication.State.OPEN, BrandApplication.State.DECLINED);
+        return brandApplicationWorkflow.move(id, BrandApplication.State.OPEN, BrandApplication.State.DECLINED);
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.governance;
 
-import com.jitrace.app.organisation.domainvalidation.DomainTokens;
+import com.jitrace.app.organisation.domainvalidation.DomainTokenLookup;
 import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -11,13 +11,13 @@ import java.util.Optional;
 @ApplicationScoped
 class ApplicationDomainValidator {
     private final Databases databases;
-    private final DomainTokens proofs;
+    private final DomainTokenLookup proofs;
     private final Clock clock;
     private final ApplicationRepository applicationRepository;
 
     @Inject
     ApplicationDomainValidator(
-            Databases databases, DomainTokens proofs, Clock clock, ApplicationRepository applicationRepository) {
+            Databases databases, DomainTokenLookup proofs, Clock clock, ApplicationRepository applicationRepository) {
         this.databases = databases;
         this.proofs = proofs;
         this.clock = clock;
@@ -30,7 +30,7 @@ class ApplicationDomainValidator {
         if (known.isEmpty()) {
             return known;
         }
-        Optional<DomainTokens.Found> found =
+        Optional<DomainTokenLookup.Found> found =
                 proofs.look(known.get().domain(), known.get().token());
         return databases.inControlTransaction(() -> {
             Optional<BrandApplication> application = applicationRepository.lock(id);

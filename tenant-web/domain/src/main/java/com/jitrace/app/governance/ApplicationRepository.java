@@ -3,7 +3,7 @@ package com.jitrace.app.governance;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.RestoredControlLinks;
+import com.jitrace.app.organisation.tenancy.RestoredControlLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.Dependent;
@@ -14,7 +14,7 @@ import org.hibernate.Session;
 
 /** The applications to join the platform, in the control database. */
 @Dependent
-class ApplicationRepository implements RestoredControlLinks {
+class ApplicationRepository implements RestoredControlLinkOwner {
 
     private final Session session;
 

@@ -29,7 +29,7 @@ public class BrandAdminInvitationService {
         SignedInUser who = unitOfWork.user();
         return unitOfWork
                 .inControlDatabase(
-                        () -> proposalRepository.find(id).filter(found -> found.state() == Proposal.State.SENT))
+                        () -> proposalRepository.find(id).filter(found -> found.state() == GovernanceProposal.State.SENT))
                 .flatMap(found -> execution.invite(found, who));
     }
 }

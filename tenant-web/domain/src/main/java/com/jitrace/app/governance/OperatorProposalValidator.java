@@ -19,12 +19,12 @@ class OperatorProposalValidator {
     /** Whether it is on its way to the chain, or waits for signatures. */
     boolean stands(OrganisationId home) {
         return proposalRepository.hasOperatorProposal(
-                home, List.of(Proposal.State.OPEN, Proposal.State.READY, Proposal.State.SENT));
+                home, List.of(GovernanceProposal.State.OPEN, GovernanceProposal.State.READY, GovernanceProposal.State.SENT));
     }
 
     /** Whether this proposal can be sent: it must follow that of the operators' party, because an outbox keeps its order. */
-    boolean lets(Proposal proposal) {
-        return proposal.kind() == Proposal.Kind.OPERATOR
-                || proposalRepository.hasOperatorProposal(proposal.home(), List.of(Proposal.State.SENT));
+    boolean lets(GovernanceProposal proposal) {
+        return proposal.kind() == GovernanceProposal.Kind.OPERATOR
+                || proposalRepository.hasOperatorProposal(proposal.home(), List.of(GovernanceProposal.State.SENT));
     }
 }

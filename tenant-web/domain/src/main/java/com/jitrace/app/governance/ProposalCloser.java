@@ -29,9 +29,9 @@ class ProposalCloser {
     /** False when the proposal is not open. */
     boolean decline(String id) {
         SignedInUser who = unitOfWork.user();
-        Optional<Proposal> declined = unitOfWork.inControlDatabase(() -> {
-            Proposal proposal = proposalRepository.lock(id).orElse(null);
-            if (proposal == null || proposal.state() != Proposal.State.OPEN) {
+        Optional<GovernanceProposal> declined = unitOfWork.inControlDatabase(() -> {
+            GovernanceProposal proposal = proposalRepository.lock(id).orElse(null);
+            if (proposal == null || proposal.state() != GovernanceProposal.State.OPEN) {
                 return Optional.empty();
             }
             proposal.decline(who.accountId(), unitOfWork.now());
@@ -42,13 +42,13 @@ class ProposalCloser {
     }
 
     /** Marks the old ones among the newest proposals as expired, and returns all that it has read, newest first. */
-    List<Proposal> expireAmongNewest(int rowsMax) {
-        List<Proposal> found = unitOfWork.inControlDatabase(() -> {
-            List<Proposal> rows = proposalRepository.newest(rowsMax);
+    List<GovernanceProposal> expireAmongNewest(int rowsMax) {
+        List<GovernanceProposal> found = unitOfWork.inControlDatabase(() -> {
+            List<GovernanceProposal> rows = proposalRepository.newest(rowsMax);
             rows.forEach(row -> row.expireAt(unitOfWork.now()));
             return rows;
         });
-        found.stream().filter(row -> row.state() == Proposal.State.EXPIRED).forEach(execution::undone);
+        found.stream().filter(row -> row.state() == GovernanceProposal.State.EXPIRED).forEach(execution::undone);
         return found;
     }
 

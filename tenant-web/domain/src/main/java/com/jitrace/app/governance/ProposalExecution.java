@@ -24,7 +24,7 @@ class ProposalExecution {
     private final PartnerLookup partnerLookup;
     private final InvitationService invitationService;
     private final Clock clock;
-    private final ApplicationWorkflow applicationWorkflow;
+    private final BrandApplicationWorkflow brandApplicationWorkflow;
     private final AccountService accountService;
 
     @Inject
@@ -33,20 +33,20 @@ class ProposalExecution {
             PartnerLookup partnerLookup,
             InvitationService invitationService,
             Clock clock,
-            ApplicationWorkflow applicationWorkflow,
+            BrandApplicationWorkflow brandApplicationWorkflow,
             AccountService accountService) {
         this.accountService = accountService;
         this.organisationDirectory = organisationDirectory;
         this.partnerLookup = partnerLookup;
         this.invitationService = invitationService;
         this.clock = clock;
-        this.applicationWorkflow = applicationWorkflow;
+        this.brandApplicationWorkflow = brandApplicationWorkflow;
     }
 
     /** Called before the statements are sent to the chain, because the projection of their block must find the organisation. */
-    void before(Proposal proposal) {
+    void before(GovernanceProposal proposal) {
         CanonicalJson content = proposal.content();
-        if (proposal.kind() == Proposal.Kind.BRAND) {
+        if (proposal.kind() == GovernanceProposal.Kind.BRAND) {
             organisationDirectory.admit(
                     new OrganisationId(content.text("organisation")),
                     new NewBrand(
@@ -56,9 +56,9 @@ class ProposalExecution {
                             content.text("provedBy"),
                             content.whole("provedAt")),
                     content.text("party"));
-            applicationWorkflow.handOverProducts(content);
+            brandApplicationWorkflow.handOverProducts(content);
             accountService.makeBrandAdministrators(new OrganisationId(content.text("organisation")));
-        } else if (proposal.kind() == Proposal.Kind.PARTNER) {
+        } else if (proposal.kind() == GovernanceProposal.Kind.PARTNER) {
             OrganisationId brand = new OrganisationId(content.text("brand"));
             OrganisationId partner = new OrganisationId(content.text("partner"));
             organisationDirectory.party(partner, brand, "partner", content.text("party"));
@@ -67,21 +67,21 @@ class ProposalExecution {
     }
 
     /** Called afterwards: closes the application and invites the brand's first administrator. */
-    Optional<String> after(Proposal proposal, SignedInUser operator) {
-        applicationWorkflow.move(proposal, BrandApplication.State.ADMITTED, PartnerRequest.State.ADMITTED);
+    Optional<String> after(GovernanceProposal proposal, SignedInUser operator) {
+        brandApplicationWorkflow.move(proposal, BrandApplication.State.ADMITTED, PartnerRequest.State.ADMITTED);
         return invite(proposal, operator);
     }
 
     /** The proposal was declined or has expired; its application can be proposed again. */
-    void undone(Proposal proposal) {
-        applicationWorkflow.move(proposal, BrandApplication.State.OPEN, PartnerRequest.State.OPEN);
+    void undone(GovernanceProposal proposal) {
+        brandApplicationWorkflow.move(proposal, BrandApplication.State.OPEN, PartnerRequest.State.OPEN);
     }
 
     /** Creates a link for a brand's first administrator; empty when there is no sign-in name or it has an account already. */
-    Optional<String> invite(Proposal proposal, SignedInUser operator) {
+    Optional<String> invite(GovernanceProposal proposal, SignedInUser operator) {
         CanonicalJson content = proposal.content();
         String login = content.fields().containsKey("login") ? content.text("login") : "";
-        if (proposal.kind() != Proposal.Kind.BRAND || login.isEmpty() || !invitationService.isFree(login)) {
+        if (proposal.kind() != GovernanceProposal.Kind.BRAND || login.isEmpty() || !invitationService.isFree(login)) {
             return Optional.empty();
         }
         return Optional.of(invitationService.invite(

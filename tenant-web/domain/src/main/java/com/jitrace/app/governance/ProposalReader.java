@@ -20,7 +20,7 @@ class ProposalReader {
         this.proposalRepository = proposalRepository;
     }
 
-    ProposalService.View view(Proposal found) {
+    ProposalService.View view(GovernanceProposal found) {
         return new ProposalService.View(
                 found.id(),
                 found.kind(),
@@ -33,7 +33,7 @@ class ProposalReader {
                 found.expiresAt());
     }
 
-    SignedProposalStatements ballot(Proposal proposal) {
+    SignedProposalStatements ballot(GovernanceProposal proposal) {
         return new SignedProposalStatements(
                 chain.genesis().asOperators(),
                 chain.genesis().chainId(),
@@ -41,7 +41,7 @@ class ProposalReader {
                 proposalRepository.signaturesByOperator(proposal.id()));
     }
 
-    String toSign(Proposal proposal) {
+    String toSign(GovernanceProposal proposal) {
         return CanonicalJson.parse(
                         StatementCodec.write(List.copyOf(proposal.statements())).getBytes(StandardCharsets.UTF_8))
                 .with("chain", chain.genesis().chainId())

@@ -30,11 +30,11 @@ class ProposalRepository {
                 .intValue();
     }
 
-    boolean hasOperatorProposal(OrganisationId home, List<Proposal.State> states) {
+    boolean hasOperatorProposal(OrganisationId home, List<GovernanceProposal.State> states) {
         long found = session.createQuery(
-                        "select count(p) from Proposal p where p.kind = :kind and p.homeId = :home and p.state in (:states)",
+                        "select count(p) from GovernanceProposal p where p.kind = :kind and p.homeId = :home and p.state in (:states)",
                         Long.class)
-                .setParameter("kind", Proposal.Kind.OPERATOR)
+                .setParameter("kind", GovernanceProposal.Kind.OPERATOR)
                 .setParameter("home", home.value())
                 .setParameterList("states", states)
                 .getSingleResult();
@@ -51,38 +51,38 @@ class ProposalRepository {
                         ProposalSignature::operator, ProposalSignature::signatures, (a, b) -> a, TreeMap::new));
     }
 
-    List<ProposalSignature> signatures(Proposal proposal) {
+    List<ProposalSignature> signatures(GovernanceProposal proposal) {
         return session.createQuery("from ProposalSignature s where s.id.proposalId = :id", ProposalSignature.class)
                 .setParameter("id", proposal.id())
                 .list();
     }
 
-    Optional<Proposal> lock(String id) {
-        return RowLocks.lock(session, Proposal.class, id);
+    Optional<GovernanceProposal> lock(String id) {
+        return RowLocks.lock(session, GovernanceProposal.class, id);
     }
 
-    List<Proposal> newest(int rowsMax) {
-        return session.createQuery("from Proposal p order by p.createdAt desc, p.id", Proposal.class)
+    List<GovernanceProposal> newest(int rowsMax) {
+        return session.createQuery("from GovernanceProposal p order by p.createdAt desc, p.id", GovernanceProposal.class)
                 .setMaxResults(rowsMax)
                 .list();
     }
 
-    List<Proposal> abandonedBrands(long expiredBefore) {
+    List<GovernanceProposal> abandonedBrands(long expiredBefore) {
         return session.createQuery(
-                        "from Proposal p where p.kind = :kind and p.state in :unsigned and p.expiresAt < :before",
-                        Proposal.class)
-                .setParameter("kind", Proposal.Kind.BRAND)
+                        "from GovernanceProposal p where p.kind = :kind and p.state in :unsigned and p.expiresAt < :before",
+                        GovernanceProposal.class)
+                .setParameter("kind", GovernanceProposal.Kind.BRAND)
                 .setParameterList(
-                        "unsigned", List.of(Proposal.State.OPEN, Proposal.State.DECLINED, Proposal.State.EXPIRED))
+                        "unsigned", List.of(GovernanceProposal.State.OPEN, GovernanceProposal.State.DECLINED, GovernanceProposal.State.EXPIRED))
                 .setParameter("before", expiredBefore)
                 .list();
     }
 
-    Optional<Proposal> find(String id) {
-        return Optional.ofNullable(session.find(Proposal.class, id));
+    Optional<GovernanceProposal> find(String id) {
+        return Optional.ofNullable(session.find(GovernanceProposal.class, id));
     }
 
-    void insert(Proposal proposal) {
+    void insert(GovernanceProposal proposal) {
         session.persist(proposal);
     }
 
@@ -102,11 +102,11 @@ class ProposalRepository {
         session.persist(proposalSignature);
     }
 
-    List<Proposal> open(long now) {
+    List<GovernanceProposal> open(long now) {
         return session.createQuery(
-                        "from Proposal p where p.state = :open and p.expiresAt >= :now order by p.createdAt, p.id",
-                        Proposal.class)
-                .setParameter("open", Proposal.State.OPEN)
+                        "from GovernanceProposal p where p.state = :open and p.expiresAt >= :now order by p.createdAt, p.id",
+                        GovernanceProposal.class)
+                .setParameter("open", GovernanceProposal.State.OPEN)
                 .setParameter("now", now)
                 .list();
     }

@@ -47,18 +47,18 @@ class ProposalSender {
         SignedInUser who = unitOfWork.user();
         Optional<SignedProposalStatements> ready = unitOfWork.inControlDatabase(() -> proposalRepository
                 .find(id)
-                .filter(found -> found.state() == Proposal.State.READY)
+                .filter(found -> found.state() == GovernanceProposal.State.READY)
                 .map(found -> reader.ballot(found)));
         if (ready.isEmpty()) {
             return Optional.empty();
         }
-        Proposal proposal =
+        GovernanceProposal proposal =
                 unitOfWork.inControlDatabase(() -> proposalRepository.find(id).orElseThrow());
         prepare(proposal);
         long row = intoOutbox(proposal, ready.get(), who);
         boolean first = unitOfWork.inControlDatabase(() -> {
-            Proposal stored = proposalRepository.lock(id).orElseThrow();
-            boolean mine = stored.state() == Proposal.State.READY;
+            GovernanceProposal stored = proposalRepository.lock(id).orElseThrow();
+            boolean mine = stored.state() == GovernanceProposal.State.READY;
             if (mine) {
                 stored.sent(row, who.accountId(), unitOfWork.now());
             }
@@ -68,7 +68,7 @@ class ProposalSender {
     }
 
     /** Another web node may do the same at this moment. The next try then finds its rows. */
-    private void prepare(Proposal proposal) {
+    private void prepare(GovernanceProposal proposal) {
         for (int collisions = 0; ; collisions++) {
             try {
                 execution.before(proposal);
@@ -81,7 +81,7 @@ class ProposalSender {
         }
     }
 
-    private long intoOutbox(Proposal proposal, SignedProposalStatements ballot, SignedInUser who) {
+    private long intoOutbox(GovernanceProposal proposal, SignedProposalStatements ballot, SignedInUser who) {
         try {
             return unitOfWork.inDatabaseOf(proposal.home(), () -> {
                 SentProposal known =

@@ -23,9 +23,9 @@ public class ProposalService {
     /** A proposal for the operators' list. */
     public record View(
             String id,
-            Proposal.Kind kind,
+            GovernanceProposal.Kind kind,
             String about,
-            Proposal.State state,
+            GovernanceProposal.State state,
             List<String> signedBy,
             int needed,
             long outboxId,
@@ -85,13 +85,13 @@ public class ProposalService {
     }
 
     /** Creates a proposal. It is signed at once if this server keeps the key of the signed-in operator. */
-    Stands propose(Proposal.Kind kind, String about, List<Governed> statements, CanonicalJson content) {
+    Stands propose(GovernanceProposal.Kind kind, String about, List<Governed> statements, CanonicalJson content) {
         SignedInUser operator = unitOfWork.user();
         String id = unitOfWork.newId();
         long now = unitOfWork.now();
         unitOfWork.inControlDatabase(() -> {
             proposalRepository.insert(
-                    new Proposal(id, kind, about, statements, content).by(operator, now, now + OPEN_FOR.toMillis()));
+                    new GovernanceProposal(id, kind, about, statements, content).by(operator, now, now + OPEN_FOR.toMillis()));
             applicationRepository.ofProposal(content).ifPresent(answered -> answered.proposedAs(id));
             return true;
         });
@@ -157,8 +157,8 @@ public class ProposalService {
 
     /** Every proposal, newest first. It also sends proposals that a crashed server left ready, and marks old ones as expired. */
     public List<View> all() {
-        List<Proposal> found = proposalCloser.expireAmongNewest(ROWS_MAX);
-        found.stream().filter(row -> row.state() == Proposal.State.READY).forEach(row -> proposalSender.send(row.id()));
+        List<GovernanceProposal> found = proposalCloser.expireAmongNewest(ROWS_MAX);
+        found.stream().filter(row -> row.state() == GovernanceProposal.State.READY).forEach(row -> proposalSender.send(row.id()));
         return unitOfWork.inControlDatabase(() -> found.stream()
                 .map(row -> reader.view(proposalRepository.find(row.id()).orElseThrow()))
                 .toList());

@@ -68,7 +68,7 @@ class ProposalSignatureCollector {
             return Optional.of("proposals.no-key");
         }
         Optional<List<Governed>> statements =
-                unitOfWork.inControlDatabase(() -> proposalRepository.find(id).map(Proposal::statements));
+                unitOfWork.inControlDatabase(() -> proposalRepository.find(id).map(GovernanceProposal::statements));
         if (statements.isEmpty()) {
             return Optional.of("proposals.unknown");
         }
@@ -85,12 +85,12 @@ class ProposalSignatureCollector {
     private Optional<String> add(String id, String operator, List<String> offered, boolean offline) {
         SignedInUser who = unitOfWork.user();
         return unitOfWork.inControlDatabase(() -> {
-            Proposal proposal = proposalRepository.lock(id).orElse(null);
+            GovernanceProposal proposal = proposalRepository.lock(id).orElse(null);
             if (proposal == null) {
                 return Optional.of("proposals.unknown");
             }
             proposal.expireAt(unitOfWork.now());
-            if (proposal.state() != Proposal.State.OPEN) {
+            if (proposal.state() != GovernanceProposal.State.OPEN) {
                 return Optional.of("proposals.closed");
             }
             SignedProposalStatements ballot = reader.ballot(proposal);

@@ -21,7 +21,7 @@ public class UnsignedProposalService {
      *
      * @param about the organisation and the number of codes, in words
      */
-    public record Unsigned(Proposal.Kind kind, String about) {}
+    public record Unsigned(GovernanceProposal.Kind kind, String about) {}
 
     private final Databases databases;
     private final OperatorKeys keys;

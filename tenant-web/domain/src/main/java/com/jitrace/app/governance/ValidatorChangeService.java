@@ -87,7 +87,7 @@ public class ValidatorChangeService {
 
     /** Whether this proposal takes a validator out. */
     public static boolean removes(ProposalService.View proposal) {
-        return proposal.kind() == Proposal.Kind.VALIDATOR && proposal.about().startsWith(REMOVAL);
+        return proposal.kind() == GovernanceProposal.Kind.VALIDATOR && proposal.about().startsWith(REMOVAL);
     }
 
     /** @param heard the validators that will be heard after the change, as far as this node knows */
@@ -102,14 +102,14 @@ public class ValidatorChangeService {
         }
         admissionService.foundOperator(user.required().organisationName());
         return proposalService.propose(
-                Proposal.Kind.VALIDATOR,
+                GovernanceProposal.Kind.VALIDATOR,
                 about,
                 List.of(new ValidatorChange(List.of(), add, remove, network.validatorChanges() + 1)),
                 CanonicalJson.EMPTY);
     }
 
     private static boolean isOpenChange(ProposalService.View proposal) {
-        return proposal.kind() == Proposal.Kind.VALIDATOR && proposal.state() == Proposal.State.OPEN;
+        return proposal.kind() == GovernanceProposal.Kind.VALIDATOR && proposal.state() == GovernanceProposal.State.OPEN;
     }
 
     private static int heard(NetworkState network) {

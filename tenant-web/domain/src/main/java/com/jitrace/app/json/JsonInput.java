@@ -1,7 +1,7 @@
 package com.jitrace.app.json;
 
 import com.jitrace.app.limit.ReadMemoryBudget;
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.limit.MemoryWorkSlots;
 import jakarta.json.stream.JsonParser;
 import jakarta.json.stream.JsonParsingException;
 import java.io.ByteArrayInputStream;
@@ -33,7 +33,7 @@ public final class JsonInput {
 
     private static final int AT_ONCE_MAX = 2;
     private static final long WAIT_MILLIS_MAX = 10_000;
-    private static final WorkSlots SLOTS = new WorkSlots("large JSON bodies", AT_ONCE_MAX, WAIT_MILLIS_MAX);
+    private static final MemoryWorkSlots SLOTS = new MemoryWorkSlots("large JSON bodies", AT_ONCE_MAX, WAIT_MILLIS_MAX);
 
     /** Builds the tree, and takes from it what is kept. */
     @FunctionalInterface
@@ -117,8 +117,8 @@ public final class JsonInput {
     public <T, E extends Exception> T bind(Binder<T, E> binder) throws E {
         long heapBytes = (long) values * HEAP_BYTES_PER_VALUE + (long) bytes.length * HEAP_BYTES_PER_BYTE;
         // the memory first, so that a body which waits for it keeps no smaller one from a slot
-        try (WorkSlots.Slot memory = ReadMemoryBudget.reserve(heapBytes);
-                WorkSlots.Slot slot = heapBytes <= SMALL_HEAP_BYTES_MAX ? () -> {} : SLOTS.take()) {
+        try (MemoryWorkSlots.Slot memory = ReadMemoryBudget.reserve(heapBytes);
+                MemoryWorkSlots.Slot slot = heapBytes <= SMALL_HEAP_BYTES_MAX ? () -> {} : SLOTS.take()) {
             return binder.bind(new ByteArrayInputStream(bytes));
         }
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.leaving;
 
-import com.jitrace.app.consumer.checker.CheckerFiles;
+import com.jitrace.app.consumer.checker.OfflineCheckerFiles;
 import com.jitrace.app.goods.code.CodeRevealService;
 import com.jitrace.app.goods.code.CodeRevealService.CodePurpose;
 import com.jitrace.app.goods.code.CodeRevealService.RevealedCodes;
@@ -73,13 +73,13 @@ class StaticSiteWriter {
         }
         writePassports(brand, schemas, zip);
         for (String page : List.of("index.html", "404.html")) {
-            zip.file("site/" + page).write(CheckerFiles.read(CheckerFiles.SITE_PAGE));
+            zip.file("site/" + page).write(OfflineCheckerFiles.read(OfflineCheckerFiles.SITE_PAGE));
         }
-        for (String asset : CheckerFiles.SITE_ASSETS) {
-            zip.file("site/static/" + asset).write(CheckerFiles.read(asset));
+        for (String asset : OfflineCheckerFiles.SITE_ASSETS) {
+            zip.file("site/static/" + asset).write(OfflineCheckerFiles.read(asset));
         }
-        zip.file(CheckerFiles.PROGRAM).write(CheckerFiles.program());
-        zip.file(CheckerFiles.JAVA_PROGRAM).write(CheckerFiles.read(CheckerFiles.JAVA_PROGRAM));
+        zip.file(OfflineCheckerFiles.PROGRAM).write(OfflineCheckerFiles.program());
+        zip.file(OfflineCheckerFiles.JAVA_PROGRAM).write(OfflineCheckerFiles.read(OfflineCheckerFiles.JAVA_PROGRAM));
         // last, so that the succession reaches the validators of each record
         zip.file("site/static/chain.json");
         zip.line(settings(brand));

@@ -15,7 +15,7 @@ public final class ReadMemoryBudget {
     private static final long WAIT_MILLIS_MAX = 10_000;
 
     /** One slot is one mebibyte. */
-    public static final WorkSlots SLOTS = new WorkSlots(
+    public static final MemoryWorkSlots SLOTS = new MemoryWorkSlots(
             "mebibytes for reading",
             (int) Math.max(1, (Runtime.getRuntime().maxMemory() - SERVER_BYTES) / MEBIBYTE),
             WAIT_MILLIS_MAX);
@@ -23,12 +23,12 @@ public final class ReadMemoryBudget {
     private ReadMemoryBudget() {}
 
     /** For a request. Throws {@link NoFreeSlotException} when the memory does not become free in time. A reader that asks for more than there is works alone. */
-    public static WorkSlots.Slot reserve(long bytes) {
+    public static MemoryWorkSlots.Slot reserve(long bytes) {
         return bytes <= SMALL_BYTES_MAX ? () -> {} : SLOTS.take(mebibytes(bytes));
     }
 
     /** For background work, which waits as long as it takes. */
-    public static WorkSlots.Slot await(long bytes) {
+    public static MemoryWorkSlots.Slot await(long bytes) {
         return bytes <= SMALL_BYTES_MAX ? () -> {} : SLOTS.await(mebibytes(bytes));
     }
 

@@ -23,7 +23,7 @@
  * </table>
  *
  * <p>A request that gets no slot in time changes nothing and returns 503 with {@code Retry-After}; pages show a
- * message. {@code WorkSlots} serves callers in order of arrival and queues up to 64. Use a slot for any work that needs
+ * message. {@code MemoryWorkSlots} serves callers in order of arrival and queues up to 64. Use a slot for any work that needs
  * more than about 10 MB, and acquire it outside transactions.
  *
  * <p><strong>Reading memory</strong> is the heap beyond the first 200 MiB. Tables, pictures, JSON, EPCIS documents and

@@ -1,6 +1,6 @@
 package com.jitrace.app.restore;
 
-import com.jitrace.app.consumer.availability.RestoreGap;
+import com.jitrace.app.consumer.availability.RestoreDataGap;
 import com.jitrace.app.goods.catalogue.CatalogueRestorer;
 import com.jitrace.app.goods.code.CodeIssueJob;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -84,7 +84,7 @@ class LaterBlockReplayer {
         projector.follow(organisation);
     }
 
-    /** Call it when all are projected. Returns {@link RestoreGap#incomplete}. */
+    /** Call it when all are projected. Returns {@link RestoreDataGap#incomplete}. */
     Set<String> recover(PendingRestore.Blocks blocks) {
         Recovery recovery = new Recovery();
         long next = blocks.after() + 1;

@@ -1,6 +1,6 @@
 package com.jitrace.app.restore;
 
-import com.jitrace.app.consumer.availability.RestoreGap;
+import com.jitrace.app.consumer.availability.RestoreDataGap;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.recall.LostRecallRestorer;
@@ -46,13 +46,13 @@ class LostEntryRecorder {
     }
 
     /** @param owners the organisation of each party whose entries this one may see */
-    void takeIn(OrganisationId organisation, PendingRestore restore, Map<String, String> owners, RestoreGap gap) {
-        List<LostEntry> entries = restore.entries().stream()
+    void takeIn(OrganisationId organisation, PendingRestore restore, Map<String, String> owners, RestoreDataGap gap) {
+        List<EntryLostInRestore> entries = restore.entries().stream()
                 .filter(entry -> owners.containsKey(entry.author()))
                 .toList();
         List<List<Object>> rows = new ArrayList<>();
-        for (LostEntry entry : entries) {
-            List<LostEntry> later = entries.subList(rows.size() + 1, entries.size());
+        for (EntryLostInRestore entry : entries) {
+            List<EntryLostInRestore> later = entries.subList(rows.size() + 1, entries.size());
             long submission = entry.statement()
                     .filter(any -> restore.adopted().isEmpty())
                     .filter(any -> organisation.value().equals(owners.get(entry.author())))
@@ -76,7 +76,7 @@ class LostEntryRecorder {
         restoreRepository.insertLostRecords(rows);
     }
 
-    private Optional<Statement> toRepeat(Statement lost, List<LostEntry> later) {
+    private Optional<Statement> toRepeat(Statement lost, List<EntryLostInRestore> later) {
         if (lost instanceof Recall recall && later.stream().noneMatch(entry -> entry.lifts(recall))) {
             return Optional.of(lostRecallRestorer.withText(recall));
         }

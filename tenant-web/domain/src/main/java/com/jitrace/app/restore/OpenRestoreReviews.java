@@ -1,6 +1,6 @@
 package com.jitrace.app.restore;
 
-import com.jitrace.app.consumer.availability.RestoreGap;
+import com.jitrace.app.consumer.availability.RestoreDataGap;
 import com.jitrace.app.consumer.availability.RestoreReviews;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -22,7 +22,7 @@ class OpenRestoreReviews implements RestoreReviews {
     }
 
     @Override
-    public boolean isOpen(RestoreGap gap) {
+    public boolean isOpen(RestoreDataGap gap) {
         return cache.get(OPEN, List.of(), restoreRepository::openReviews).contains(gap.restoredAt());
     }
 }

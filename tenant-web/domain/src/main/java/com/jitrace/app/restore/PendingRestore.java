@@ -15,7 +15,7 @@ record PendingRestore(
         long backupAt,
         boolean suspends,
         boolean compared,
-        List<LostEntry> entries,
+        List<EntryLostInRestore> entries,
         Optional<Blocks> adopted) {
     record Blocks(long after, long last) {}
 

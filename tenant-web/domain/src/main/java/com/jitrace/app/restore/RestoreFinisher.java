@@ -1,6 +1,6 @@
 package com.jitrace.app.restore;
 
-import com.jitrace.app.consumer.availability.RestoreGap;
+import com.jitrace.app.consumer.availability.RestoreDataGap;
 import com.jitrace.app.consumer.availability.RestoreGapRepository;
 import com.jitrace.app.leaving.OrganisationEndService;
 import com.jitrace.app.organisation.account.AccountService;
@@ -73,7 +73,7 @@ public class RestoreFinisher {
                 restoreNumberSkipper.skip(organisation, restore.restoredAt());
                 restore.adopted().ifPresent(blocks -> laterBlockReplayer.project(organisation));
             });
-            RestoreGap gap = new RestoreGap(
+            RestoreDataGap gap = new RestoreDataGap(
                     restore.backupAt(),
                     restore.restoredAt(),
                     restore.losesEntries(),
@@ -125,7 +125,7 @@ public class RestoreFinisher {
         });
     }
 
-    private void inOwnDatabase(PendingRestore restore, OrganisationId organisation, RestoreGap gap) {
+    private void inOwnDatabase(PendingRestore restore, OrganisationId organisation, RestoreDataGap gap) {
         Map<String, String> owners =
                 databases.readOnlyControl(() -> organisationRepository.organisationsByParty(organisation));
         long now = clock.millis();

@@ -15,10 +15,10 @@ class RestoreNotifications {
     @Produces
     DomainEventListener notifier(NotificationCreator notificationCreator) {
         return new Notifier("restore-notifications", notificationCreator)
-                .on(InstallationRestored.TYPE, InstallationRestored.class, RestoreNotifications::message);
+                .on(InstallationRestoredEvent.TYPE, InstallationRestoredEvent.class, RestoreNotifications::message);
     }
 
-    private static Notifier.Message message(InstallationRestored restored) {
+    private static Notifier.Message message(InstallationRestoredEvent restored) {
         return NotificationRecipients.roles(Role.values())
                 .get("security.restored", MinuteFormat.of(restored.backupAt()), "/console/restore.xhtml");
     }

@@ -1,7 +1,7 @@
 package com.jitrace.app.restore;
 
-import com.jitrace.app.consumer.availability.RestoreGap;
-import com.jitrace.app.consumer.message.OwnersRecordsLost;
+import com.jitrace.app.consumer.availability.RestoreDataGap;
+import com.jitrace.app.consumer.message.OwnersRecordsLostEvent;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.event.EventPublisher;
@@ -32,15 +32,15 @@ class RestoreRecorder {
     }
 
     /** False if an interrupted start or another web node has written it. */
-    boolean record(OrganisationId organisation, PendingRestore restore, Map<String, String> owners, RestoreGap gap) {
+    boolean record(OrganisationId organisation, PendingRestore restore, Map<String, String> owners, RestoreDataGap gap) {
         if (restoreRepository.lockReview(restore.restoredAt())) {
             return false;
         }
         restoreRepository.insertReview(restore);
         log.recordOfInstallation(SecurityEvent.Kind.RESTORED, MinuteFormat.of(restore.backupAt()));
-        eventPublisher.publish(new InstallationRestored(restore.backupAt(), restore.restoredAt()));
+        eventPublisher.publish(new InstallationRestoredEvent(restore.backupAt(), restore.restoredAt()));
         if (gap.losesEntries()) {
-            eventPublisher.publish(new OwnersRecordsLost(restore.restoredAt()));
+            eventPublisher.publish(new OwnersRecordsLostEvent(restore.restoredAt()));
         }
         lostEntryRecorder.takeIn(organisation, restore, owners, gap);
         return true;

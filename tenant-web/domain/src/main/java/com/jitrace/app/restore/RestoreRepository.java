@@ -21,7 +21,7 @@ class RestoreRepository {
     }
 
     /** A revocation counts as repeated once its authorisation is revoked, whoever did it. */
-    List<LostRecord> lostSince(long restoredAt, int rowsMax) {
+    List<RecordLostInRestore> lostSince(long restoredAt, int rowsMax) {
         return Sql.of("""
     SELECT l.type, l.entries, l.subject, l.recorded_at,
       CASE WHEN l.kept THEN 'KEPT' WHEN o.state = 'FINAL' OR a.revoked_at > 0 THEN 'REPEATED' WHEN o.state = 'REFUSED' THEN 'REFUSED'
@@ -30,12 +30,12 @@ class RestoreRepository {
     WHERE l.restored_at >= ? ORDER BY o.state = 'REFUSED' DESC, l.kept, l.id LIMIT ?""", AuthorisationQueries.revocationTimes(), restoredAt, rowsMax)
                 .list(
                         session,
-                        row -> new LostRecord(
+                        row -> new RecordLostInRestore(
                                 row.getString("type"),
                                 row.getLong("entries"),
                                 row.getString("subject"),
                                 row.getLong("recorded_at"),
-                                LostRecord.State.valueOf(row.getString("progress"))));
+                                RecordLostInRestore.State.valueOf(row.getString("progress"))));
     }
 
     /** False when another web node has finished it; otherwise none can until the transaction ends. */
@@ -62,7 +62,7 @@ class RestoreRepository {
                 Collections.min(numbers("backup")),
                 !values("suspend").isEmpty(),
                 !values("compared").isEmpty(),
-                values("entry").stream().map(LostEntry::parse).toList(),
+                values("entry").stream().map(EntryLostInRestore::parse).toList(),
                 numbers("adopted").stream()
                         .max(Long::compare)
                         .map(last -> new PendingRestore.Blocks(Collections.min(numbers("after")), last))));

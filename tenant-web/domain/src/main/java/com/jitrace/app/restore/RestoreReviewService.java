@@ -48,7 +48,7 @@ public class RestoreReviewService {
     }
 
     /** Refused repetitions first. */
-    public List<LostRecord> lost() {
+    public List<RecordLostInRestore> lost() {
         teamService.leader();
         List<RestoreNoticeService.Restore> current = restoreNoticeService.current();
         return current.isEmpty()

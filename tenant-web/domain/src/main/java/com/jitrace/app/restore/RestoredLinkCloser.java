@@ -4,8 +4,8 @@ import com.jitrace.app.consumer.campaign.VoucherService;
 import com.jitrace.app.goods.transport.TransportRepository;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.RestoredControlLinks;
-import com.jitrace.app.organisation.tenancy.RestoredLinks;
+import com.jitrace.app.organisation.tenancy.RestoredControlLinkOwner;
+import com.jitrace.app.organisation.tenancy.RestoredLinkOwner;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
@@ -15,16 +15,16 @@ import java.util.List;
 /** Ends sessions and all links that open something, in the caller's transaction. */
 @Dependent
 class RestoredLinkCloser {
-    private final List<RestoredControlLinks> controlLinks;
-    private final List<RestoredLinks> ownLinks;
+    private final List<RestoredControlLinkOwner> controlLinks;
+    private final List<RestoredLinkOwner> ownLinks;
     private final TransportRepository transportRepository;
     private final PartnershipRepository partnershipRepository;
     private final VoucherService voucherService;
 
     @Inject
     RestoredLinkCloser(
-            @Any Instance<RestoredControlLinks> controlLinks,
-            @Any Instance<RestoredLinks> ownLinks,
+            @Any Instance<RestoredControlLinkOwner> controlLinks,
+            @Any Instance<RestoredLinkOwner> ownLinks,
             TransportRepository transportRepository,
             PartnershipRepository partnershipRepository,
             VoucherService voucherService) {

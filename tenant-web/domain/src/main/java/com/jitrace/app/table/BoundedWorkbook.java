@@ -79,7 +79,7 @@ public final class BoundedWorkbook {
     private final BoundedUnzipStream unpacked = new BoundedUnzipStream(UNPACKED_BYTES_MAX);
     private final XmlNameCounter names = new XmlNameCounter();
     private final SheetLayouts layouts;
-    private final SharedTexts shared;
+    private final WorkbookSharedStrings shared;
     private final int sharedMax;
     private int parts;
     private int declarations;
@@ -97,7 +97,7 @@ public final class BoundedWorkbook {
     private String cellType = "";
     private boolean cellHasFormula;
 
-    private BoundedWorkbook(int sharedMax, SheetLayouts layouts, SharedTexts shared) {
+    private BoundedWorkbook(int sharedMax, SheetLayouts layouts, WorkbookSharedStrings shared) {
         this.shared = shared;
         this.sharedMax = sharedMax;
         this.layouts = layouts;
@@ -110,7 +110,7 @@ public final class BoundedWorkbook {
      * @param layouts takes what the copy leaves out
      * @param shared takes the texts that cells share
      */
-    static ReadableWorkbook open(byte[] file, int sharedMax, SheetLayouts layouts, SharedTexts shared)
+    static ReadableWorkbook open(byte[] file, int sharedMax, SheetLayouts layouts, WorkbookSharedStrings shared)
             throws IOException, XMLStreamException, UnreadableTableException {
         ZipDirectory.requireSmall(file);
         ByteArrayOutputStream copy = new ByteArrayOutputStream();
@@ -230,7 +230,7 @@ public final class BoundedWorkbook {
         } else if (name.equals("v") && cellType.equals("s") && !text.isEmpty()) {
             int number = Integer.parseInt(text.toString());
             highestShared = Math.max(highestShared, number);
-            out.writeCharacters(SharedTexts.reference(number));
+            out.writeCharacters(WorkbookSharedStrings.reference(number));
             text.setLength(0);
         }
         out.writeCharacters(counted(text.toString()));

@@ -58,7 +58,7 @@ public final class CellFormat {
 
     /**
      * A number cell, rounded to the digits that spreadsheet programs keep. A longer whole number has lost its end, and stays in scientific notation,
-     * so that it is known as {@linkplain Table#isShortened shortened}.
+     * so that it is known as {@linkplain ImportTable#isShortened shortened}.
      */
     String showStored(BigDecimal stored, boolean from1904) {
         // judged first, because eleven characters can stand for a thousand million digits

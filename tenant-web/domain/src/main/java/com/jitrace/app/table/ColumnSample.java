@@ -11,7 +11,7 @@ public record ColumnSample(List<String> cells) {
     private static final Pattern ONE_WORD = Pattern.compile("[!-~]+");
     private static final Pattern SMALL_NUMBER = Pattern.compile("[0-9]{1,5}\\.?");
 
-    public static ColumnSample of(Table table, int column) {
+    public static ColumnSample of(ImportTable table, int column) {
         return new ColumnSample(table.cells(column)
                 .filter(cell -> !cell.isEmpty())
                 .limit(CELLS_MAX)

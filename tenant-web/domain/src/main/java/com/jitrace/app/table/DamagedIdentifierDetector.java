@@ -66,7 +66,7 @@ public final class DamagedIdentifierDetector {
     public Optional<String> about(String cell) {
         if (cell.isEmpty() || cell.length() > CHARACTERS_MAX) {
             return Optional.empty();
-        } else if (Table.isShortened(cell) || (isCut && CUT.matcher(cell).matches())) {
+        } else if (ImportTable.isShortened(cell) || (isCut && CUT.matcher(cell).matches())) {
             return Optional.of("table.digits-lost");
         } else if (kind != CellValueKind.NEW_IDENTIFIER) {
             return Optional.of("table.several").filter(key -> kind == CellValueKind.IDENTIFIER && isList(cell));

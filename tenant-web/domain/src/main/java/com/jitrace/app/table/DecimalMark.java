@@ -18,11 +18,11 @@ public enum DecimalMark {
                         .formatted(thousands, mark));
     }
 
-    public static DecimalMark of(Table table) {
+    public static DecimalMark of(ImportTable table) {
         return has(table, WITH_COMMA) && !has(table, WITH_POINT) ? COMMA : POINT_OR_UNKNOWN;
     }
 
-    private static boolean has(Table table, Pattern number) {
+    private static boolean has(ImportTable table, Pattern number) {
         return table.rows().stream().flatMap(List::stream).anyMatch(number.asMatchPredicate());
     }
 }

@@ -30,7 +30,7 @@ final class DocumentHeaderFiller {
     private DocumentHeaderFiller() {}
 
     /** Repeats those cells in the document's other rows. Any other table stays as it is. */
-    static Table repeat(Table table) {
+    static ImportTable repeat(ImportTable table) {
         for (int number = 0; number < table.header().size(); number++) {
             List<Integer> columns = NUMBER.test(table.header().get(number)) ? headColumns(table, number) : List.of();
             if (!columns.isEmpty()) {
@@ -44,15 +44,15 @@ final class DocumentHeaderFiller {
     }
 
     /** Empty unless each number stands once, and one more column has values in just the rows that have a number. */
-    private static List<Integer> headColumns(Table table, int number) {
+    private static List<Integer> headColumns(ImportTable table, int number) {
         Map<Boolean, List<List<String>>> rows = table.rows().stream()
                 .collect(
-                        Collectors.partitioningBy(row -> Table.cell(row, number).isEmpty()));
+                        Collectors.partitioningBy(row -> ImportTable.cell(row, number).isEmpty()));
         List<List<String>> heads = rows.getOrDefault(false, List.of());
         List<List<String>> others = rows.getOrDefault(true, List.of());
         if (others.isEmpty()
-                || Table.cell(table.rows().getFirst(), number).isEmpty()
-                || heads.stream().map(row -> Table.cell(row, number)).distinct().count() < heads.size()) {
+                || ImportTable.cell(table.rows().getFirst(), number).isEmpty()
+                || heads.stream().map(row -> ImportTable.cell(row, number)).distinct().count() < heads.size()) {
             return List.of();
         }
         List<Integer> columns = IntStream.range(0, table.header().size())
@@ -66,18 +66,18 @@ final class DocumentHeaderFiller {
     }
 
     private static long values(List<List<String>> rows, int column) {
-        return rows.stream().filter(row -> !Table.cell(row, column).isEmpty()).count();
+        return rows.stream().filter(row -> !ImportTable.cell(row, column).isEmpty()).count();
     }
 
-    private static List<List<String>> filled(Table table, int number, List<Integer> columns) {
+    private static List<List<String>> filled(ImportTable table, int number, List<Integer> columns) {
         List<List<String>> rows = new ArrayList<>();
         List<String> head = List.of();
         for (List<String> row : table.rows()) {
-            head = Table.cell(row, number).isEmpty() ? head : row;
+            head = ImportTable.cell(row, number).isEmpty() ? head : row;
             List<String> cells = new ArrayList<>(row);
             for (int column : columns) {
                 if (column < cells.size()) {
-                    cells.set(column, Table.cell(head, column));
+                    cells.set(column, ImportTable.cell(head, column));
                 }
             }
             rows.add(SheetGrid.compact(cells, rows));

@@ -14,7 +14,7 @@ public record ImportCorrections(ColumnChoices choices, List<Cell> cells) {
     }
 
     /** The table with the corrected cells; those outside it are skipped. A corrected row gets the length of the header. */
-    public Table of(Table table) {
+    public ImportTable of(ImportTable table) {
         List<List<String>> rows = new ArrayList<>(table.rows());
         int width = table.header().size();
         for (Cell cell : cells) {

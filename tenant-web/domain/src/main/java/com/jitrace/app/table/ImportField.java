@@ -38,7 +38,7 @@ public record ImportField(
                 .flatMap(one -> one instanceof ColumnHeader header ? Stream.of(header.kind()) : Stream.empty())
                 .findFirst()
                 .orElse(CellValueKind.TEXT);
-        return new ImportField(id, label, kind, headers, Set.of(), false, Optional.empty(), Table::isError);
+        return new ImportField(id, label, kind, headers, Set.of(), false, Optional.empty(), ImportTable::isError);
     }
 
     public static Predicate<String> spelled(String name) {
@@ -85,7 +85,7 @@ public record ImportField(
 
     /** Whether a row is whole without it, so that its importer leaves out a damaged cell. */
     public boolean isDispensable() {
-        return !brokenCell.test(Table.NOT_COMPUTED);
+        return !brokenCell.test(ImportTable.NOT_COMPUTED);
     }
 
     public boolean isCalled(String header) {

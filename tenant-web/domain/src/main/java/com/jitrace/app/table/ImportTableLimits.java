@@ -30,7 +30,7 @@ public record ImportTableLimits(
     }
 
     /** Reads CSV, tab-separated text or a workbook (XLSX or XLS), whatever the file is called. Large files need one of the {@link TableMemorySlots}. */
-    public Table read(byte[] bytes) throws UnreadableTableException {
+    public ImportTable read(byte[] bytes) throws UnreadableTableException {
         if (bytes.length > bytesMax) {
             throw tooLarge();
         }

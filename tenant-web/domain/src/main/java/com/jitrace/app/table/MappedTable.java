@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /** A table whose columns are matched to fields. */
 public final class MappedTable {
     public static final MappedTable EMPTY =
-            new MappedTable(new Table(List.of(), List.of(), List.of(), List.of()), List.of(), ColumnChoices.NONE);
+            new MappedTable(new ImportTable(List.of(), List.of(), List.of(), List.of()), List.of(), ColumnChoices.NONE);
 
     /** @param line as a spreadsheet shows it */
     public record FieldRow(MappedTable file, int line, List<String> cells) {
@@ -30,7 +30,7 @@ public final class MappedTable {
         }
 
         private String text(int column) {
-            return file.readers.getOrDefault(column, UnaryOperator.identity()).apply(Table.cell(cells, column));
+            return file.readers.getOrDefault(column, UnaryOperator.identity()).apply(ImportTable.cell(cells, column));
         }
 
         /** All cells as {@link #text} reads them. */
@@ -56,7 +56,7 @@ public final class MappedTable {
         }
     }
 
-    private final Table table;
+    private final ImportTable table;
     private final List<ImportField> fields;
     private final ColumnChoices choices;
     private final Map<Integer, UnaryOperator<String>> readers = new HashMap<>();
@@ -66,7 +66,7 @@ public final class MappedTable {
     private final List<FieldFault> faults = new ArrayList<>();
 
     /** @param fields an earlier one gets a column that two could have */
-    public MappedTable(Table table, List<ImportField> fields, ColumnChoices choices) {
+    public MappedTable(ImportTable table, List<ImportField> fields, ColumnChoices choices) {
         this.table = table;
         this.fields = List.copyOf(fields);
         this.choices = choices;
@@ -175,7 +175,7 @@ public final class MappedTable {
                 .findFirst()
                 .ifPresent(row -> faults.add(FieldFault.of(
                         "",
-                        row.text(field.id()).equals(Table.NOT_COMPUTED) ? "table.not-computed" : "table.error-cell",
+                        row.text(field.id()).equals(ImportTable.NOT_COMPUTED) ? "table.not-computed" : "table.error-cell",
                         row.line(),
                         header(field.id()),
                         row.text(field.id()))));
@@ -190,7 +190,7 @@ public final class MappedTable {
                 .boxed();
     }
 
-    public Table table() {
+    public ImportTable table() {
         return table;
     }
 
@@ -236,7 +236,7 @@ public final class MappedTable {
 
     /** As the file writes it, or "". */
     public String header(String field) {
-        return Table.cell(table.header(), column(field));
+        return ImportTable.cell(table.header(), column(field));
     }
 
     /** "" if the column is not used. */

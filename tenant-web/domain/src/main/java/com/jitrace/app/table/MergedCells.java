@@ -30,7 +30,7 @@ final class MergedCells {
             byColumn.forEach((column, cell) -> texts.put(column, cell.text()));
         }
         for (CellRangeAddress range : byFirstLine.getOrDefault(line, List.of())) {
-            String text = Table.cell(own, range.getFirstColumn());
+            String text = ImportTable.cell(own, range.getFirstColumn());
             if (!text.isBlank()) {
                 byColumn.put(range.getFirstColumn(), new Reaching(text, range.getLastRow() + 1));
             }

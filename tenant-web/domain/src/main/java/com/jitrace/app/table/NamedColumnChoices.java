@@ -18,7 +18,7 @@ public record NamedColumnChoices(
         List<String> matched, List<String> ignored, List<String> accepted, List<String> skipped) {
     public static final NamedColumnChoices NONE = new NamedColumnChoices(List.of(), List.of(), List.of(), List.of());
 
-    public ColumnChoices in(Table table, List<ImportField> fields) throws UnreadableTableException {
+    public ColumnChoices in(ImportTable table, List<ImportField> fields) throws UnreadableTableException {
         Map<String, Integer> columns = new HashMap<>();
         for (String match : matched) {
             String[] parts = match.split(":", 2);
@@ -41,7 +41,7 @@ public record NamedColumnChoices(
         return new ColumnChoices(columns, leftOut, answers);
     }
 
-    private static List<Integer> columns(Table table, List<String> headers) {
+    private static List<Integer> columns(ImportTable table, List<String> headers) {
         Set<String> folded = headers.stream().map(SpellingNormaliser::fold).collect(Collectors.toSet());
         return IntStream.range(0, table.header().size())
                 .filter(column -> folded.contains(SpellingNormaliser.fold(table.name(column))))

@@ -74,7 +74,7 @@ final class SheetGrid {
         List<String> previous = above.isEmpty() ? List.of() : above.getLast();
         int own = 0;
         for (int column = 0; column < shared.length; column++) {
-            String same = Table.cell(previous, column);
+            String same = ImportTable.cell(previous, column);
             if (shared[column].isEmpty()) {
                 shared[column] = "";
             } else if (same.equals(shared[column])) {
@@ -171,7 +171,7 @@ final class SheetGrid {
         return best;
     }
 
-    Table table() throws UnreadableTableException {
+    ImportTable table() throws UnreadableTableException {
         if (rows.isEmpty()) {
             throw new UnreadableTableException("table.empty");
         }
@@ -194,7 +194,7 @@ final class SheetGrid {
                 : rows.get(head).size();
         boolean even = body.size() > 1
                 && body.stream().allMatch(row -> row.size() == body.getFirst().size() && filled(row) <= width);
-        return new Table(
+        return new ImportTable(
                 sized(rows.get(head), width),
                 body.stream()
                         .map(row -> placed || (row.size() >= named && (even || row.size() <= width))
@@ -278,7 +278,7 @@ final class SheetGrid {
 
         @Override
         public String get(int column) {
-            return Table.cell(row, Objects.checkIndex(column, width));
+            return ImportTable.cell(row, Objects.checkIndex(column, width));
         }
 
         @Override

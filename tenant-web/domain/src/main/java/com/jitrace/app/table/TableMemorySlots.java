@@ -1,6 +1,6 @@
 package com.jitrace.app.table;
 
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.limit.MemoryWorkSlots;
 
 /** The places for reading and checking large tables. */
 public final class TableMemorySlots {
@@ -11,7 +11,7 @@ public final class TableMemorySlots {
     private static final int TABLES_MAX = 2;
 
     private static final long WAIT_MILLIS_MAX = 10_000;
-    public static final WorkSlots SLOTS = new WorkSlots("tables", TABLES_MAX, WAIT_MILLIS_MAX);
+    public static final MemoryWorkSlots SLOTS = new MemoryWorkSlots("tables", TABLES_MAX, WAIT_MILLIS_MAX);
 
     private TableMemorySlots() {}
 }

@@ -45,7 +45,7 @@ public final class VoidedCellMatcher implements Predicate<String> {
     private final Map<String, Boolean> known = new HashMap<>();
 
     /** @param marks those that matter in this file */
-    public VoidedCellMatcher(Table table, int column, Set<VoidedRowMark> marks, LocalDate today) {
+    public VoidedCellMatcher(ImportTable table, int column, Set<VoidedRowMark> marks, LocalDate today) {
         this.marks = marks;
         String header = table.header().get(column);
         CellValueKind kind = ColumnHeader.kindOf(header);
@@ -93,7 +93,7 @@ public final class VoidedCellMatcher implements Predicate<String> {
         }
     }
 
-    private void addAmounts(Table table, int column) {
+    private void addAmounts(ImportTable table, int column) {
         boolean isQuantity = ColumnHeader.QUANTITY
                 .or(ColumnHeader.MOVED_QUANTITY)
                 .test(table.header().get(column));
@@ -108,11 +108,11 @@ public final class VoidedCellMatcher implements Predicate<String> {
     }
 
     /** An ERP writes the quantity of an order's line beside each of its serials, or beside the first. */
-    private static Set<String> beyondTheirRows(Table table, int column) {
+    private static Set<String> beyondTheirRows(ImportTable table, int column) {
         Map<String, Integer> rows = new HashMap<>();
         String above = "";
         for (List<String> row : table.rows()) {
-            above = Table.cell(row, column).isEmpty() ? above : Table.cell(row, column);
+            above = ImportTable.cell(row, column).isEmpty() ? above : ImportTable.cell(row, column);
             rows.merge(above, 1, Integer::sum);
         }
         rows.entrySet()

@@ -260,7 +260,7 @@ final class XlsWorkbookReader {
         return switch (formula.getCachedResultType()) {
             case NUMERIC ->
                 formula.getValue() == 0 && formula.isCalcOnLoad()
-                        ? Table.NOT_COMPUTED
+                        ? ImportTable.NOT_COMPUTED
                         : shown(formula.getValue(), formula);
             case BOOLEAN -> truth(formula.getCachedBooleanValue());
             case ERROR -> FormulaError.forInt(formula.getCachedErrorValue()).getString();

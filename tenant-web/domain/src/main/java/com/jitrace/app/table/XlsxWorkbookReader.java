@@ -28,12 +28,12 @@ public final class XlsxWorkbookReader {
 
     private final ReadableWorkbook workbook;
     private final SheetLayouts layouts;
-    private final SharedTexts shared;
+    private final WorkbookSharedStrings shared;
     private final WorkbookSheets sheets;
     private final Map<Integer, CellFormat> formats = new HashMap<>();
 
     private XlsxWorkbookReader(
-            ReadableWorkbook workbook, SheetLayouts layouts, SharedTexts shared, ImportTableLimits kind) {
+            ReadableWorkbook workbook, SheetLayouts layouts, WorkbookSharedStrings shared, ImportTableLimits kind) {
         this.shared = shared;
         this.layouts = layouts;
         this.workbook = workbook;
@@ -48,7 +48,7 @@ public final class XlsxWorkbookReader {
     /** The first of the sheets that look most like a table of this kind. */
     static SheetGrid read(byte[] bytes, ImportTableLimits kind) throws UnreadableTableException {
         SheetLayouts layouts = new SheetLayouts();
-        SharedTexts shared = new SharedTexts();
+        WorkbookSharedStrings shared = new WorkbookSharedStrings();
         try (ReadableWorkbook workbook = BoundedWorkbook.open(
                 bytes,
                 Math.min(ImportTableLimits.CELLS_MAX, (kind.rowsMax() + 1) * kind.columnsMax()),
@@ -102,7 +102,7 @@ public final class XlsxWorkbookReader {
 
     private String text(Cell cell) {
         if (lacksResult(cell)) {
-            return Table.NOT_COMPUTED;
+            return ImportTable.NOT_COMPUTED;
         } else if (cell.getValue() instanceof BigDecimal number) {
             return format(cell).showStored(number, workbook.isDate1904());
         } else if (cell.getValue() instanceof Boolean yes) {

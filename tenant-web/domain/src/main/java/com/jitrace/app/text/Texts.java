@@ -140,14 +140,14 @@ public final class Texts {
         return text == null ? key : fill(key, text, values);
     }
 
-    /** The same for a text that counts the items of one product, in its {@linkplain MeasureWord unit} or with "". */
+    /** The same for a text that counts the items of one product, in its {@linkplain ChineseMeasureWord unit} or with "". */
     public String sayCounting(String unit, String key, Object... values) {
         String text = texts.get(key);
         if (text == null || unit.isEmpty()) {
             return say(key, values);
         }
         Object[] withUnit = Stream.concat(Stream.of(values), Stream.of(unit)).toArray();
-        return fill(key, MeasureWord.asPlaceholder(text, values.length), withUnit);
+        return fill(key, ChineseMeasureWord.asPlaceholder(text, values.length), withUnit);
     }
 
     private String fill(String key, String text, Object[] values) {

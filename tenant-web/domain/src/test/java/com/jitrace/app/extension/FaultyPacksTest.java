@@ -59,7 +59,7 @@ class FaultyPacksTest {
             Instant.EPOCH,
             LocalDate.EPOCH);
     /** The methods that are called after the start. */
-    private static final Map<String, BiConsumer<PackCaller, PackItem>> CALLS = Map.ofEntries(
+    private static final Map<String, BiConsumer<PackCaller, PackItemView>> CALLS = Map.ofEntries(
             Map.entry(
                     "checkTogether",
                     (calls, item) -> assertThat(calls.checkProduct(item.pack().productFields(), Map.of()))
@@ -134,8 +134,8 @@ class FaultyPacksTest {
                         : method.isDefault() ? InvocationHandler.invokeDefault(proxy, method, arguments) : "tea");
     }
 
-    private static PackItem item(InstalledPacks packs) {
-        return new PackItem(new EnabledPack(packs.all().getFirst(), Values.NONE, false), CONTEXT);
+    private static PackItemView item(InstalledPackRegistry installedPackRegistry) {
+        return new PackItemView(new EnabledPack(installedPackRegistry.all().getFirst(), Values.NONE, false), CONTEXT);
     }
 
     private List<?> hang() {
@@ -144,29 +144,29 @@ class FaultyPacksTest {
     }
 
     private PackRunner.PackFault provoke(String method, Duration limit, Supplier<?> fault) {
-        BiConsumer<PackCaller, PackItem> call = CALLS.get(method);
+        BiConsumer<PackCaller, PackItemView> call = CALLS.get(method);
         if (method.equals("template")) {
             return provokeByTemplate(limit, fault);
         }
         boolean atStart = call == null && !method.equals("passport");
-        InstalledPacks packs = new InstalledPacks(List.of(pack(method, fault)), runner, atStart ? limit : LONG);
+        InstalledPackRegistry installedPackRegistry = new InstalledPackRegistry(List.of(pack(method, fault)), runner, atStart ? limit : LONG);
         if (atStart) {
-            assertThat(packs.all()).isEmpty();
+            assertThat(installedPackRegistry.all()).isEmpty();
         } else if (call == null) {
             assertThat(new DeclaredPassportCache(
-                                    packs, TestApplication.running().the(EnabledPackCache.class), limit)
+                                    installedPackRegistry, TestApplication.running().the(EnabledPackCache.class), limit)
                             .ofPack("tea"))
                     .isEmpty();
         } else {
-            call.accept(new PackCaller(packs, limit), item(packs));
+            call.accept(new PackCaller(installedPackRegistry, limit), item(installedPackRegistry));
         }
         assertThat(runner.faults()).hasSize(1);
         return runner.faults().getFirst();
     }
 
     private PackRunner.PackFault provokeByTemplate(Duration limit, Supplier<?> fault) {
-        InstalledPacks packs = new InstalledPacks(List.of(pack("template", fault)), runner, LONG);
-        assertThat(packs.template("tea", limit)).isEmpty();
+        InstalledPackRegistry installedPackRegistry = new InstalledPackRegistry(List.of(pack("template", fault)), runner, LONG);
+        assertThat(installedPackRegistry.template("tea", limit)).isEmpty();
         assertThat(runner.faults()).hasSize(1);
         return runner.faults().getFirst();
     }
@@ -197,24 +197,24 @@ class FaultyPacksTest {
     void tooMuchIsNotRead(String method) {
         assertThat(provoke(method, LONG, () -> Collections.nCopies(Integer.MAX_VALUE, ""))
                         .cause())
-                .isEqualTo("AnswerTooLarge");
+                .isEqualTo("PackAnswerTooLargeException");
     }
 
     @Test
     void aMethodThatHangsIsNotCalledAgainWhileTheOthersGoOn() {
         AtomicInteger begun = new AtomicInteger();
-        InstalledPacks packs = new InstalledPacks(
+        InstalledPackRegistry installedPackRegistry = new InstalledPackRegistry(
                 List.of(pack("verdictReasons", () -> {
                     begun.incrementAndGet();
                     return hang();
                 })),
                 runner,
                 LONG);
-        new PackCaller(packs, SHORT).verdictReasons(item(packs));
-        PackCaller patient = new PackCaller(packs, LONG);
+        new PackCaller(installedPackRegistry, SHORT).verdictReasons(item(installedPackRegistry));
+        PackCaller patient = new PackCaller(installedPackRegistry, LONG);
 
-        assertThat(patient.verdictReasons(item(packs))).hasSize(1);
-        assertThat(patient.checkStep(item(packs), STEP)).isEmpty();
+        assertThat(patient.verdictReasons(item(installedPackRegistry))).hasSize(1);
+        assertThat(patient.checkStep(item(installedPackRegistry), STEP)).isEmpty();
         assertThat(begun.get()).isLessThan(2);
         assertThat(runner.faults()).singleElement().matches(fault -> fault.hanging() && fault.count() == 2);
     }
@@ -229,13 +229,13 @@ class FaultyPacksTest {
                                 .in(new Unit("MTR", "m")),
                         ProductAttribute.optional("shaded", "Shaded", new ValueType.YesNo())));
         new PackLabelStore(
-                        new InstalledPacks(List.of(tea), runner, LONG),
+                        new InstalledPackRegistry(List.of(tea), runner, LONG),
                         databases,
                         TestApplication.running().the(PackLabelRepository.class))
                 .start((name, work) -> {});
 
         PackLabelStore packLabelStore = new PackLabelStore(
-                new InstalledPacks(List.of(), runner, LONG),
+                new InstalledPackRegistry(List.of(), runner, LONG),
                 databases,
                 TestApplication.running().the(PackLabelRepository.class));
         assertThat(packLabelStore.of(

@@ -40,9 +40,9 @@ class AbandonedBrandsTest {
 
     private OrganisationId proposed(OrganisationId id, Duration openFor) {
         long now = application.clock().millis();
-        Proposal proposal = new Proposal(
+        GovernanceProposal proposal = new GovernanceProposal(
                         id.value(),
-                        Proposal.Kind.BRAND,
+                        GovernanceProposal.Kind.BRAND,
                         "Unsigned",
                         List.of(),
                         CanonicalJson.EMPTY.with("organisation", id.value()))

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.fileimport.MovementImportService;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.PackGoods;
-import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.command.PackGoodsCommand;
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
@@ -69,7 +69,7 @@ class BetweenOrganisationsIT {
         String sscc = "106141411234567897";
         MovementService movementService = APPLICATION.the(MovementService.class);
         RecordingResult.Waiting own = (RecordingResult.Waiting) WINE.asBrand(() -> movementService.record(
-                new PackGoods(WINE.items(10, 11), Optional.empty(), Optional.of(sscc), Optional.empty())));
+                new PackGoodsCommand(WINE.items(10, 11), Optional.empty(), Optional.of(sscc), Optional.empty())));
         WINE.ship(WINE.items(12, 12));
         WINE.receive(WINE.items(12, 12));
         long now = APPLICATION.clock().millis();
@@ -81,12 +81,12 @@ class BetweenOrganisationsIT {
                                 Set.of(Act.PACK), Set.of(WINE.product()), Set.of("*"), now, now + 3_600_000)));
         APPLICATION.settle();
         APPLICATION.clock().move(Duration.ofMinutes(1));
-        WINE.asShop(() -> movementService.record(new PackGoods(
+        WINE.asShop(() -> movementService.record(new PackGoodsCommand(
                 WINE.items(12, 12), Optional.empty(), Optional.of(sscc), Optional.of(TestChannel.HAMBURG))));
         APPLICATION.settle();
         TestChannel.certified(WINE.asShop(() -> APPLICATION
                 .the(MovementService.class)
-                .record(new ShipGoods(
+                .record(new ShipGoodsCommand(
                         new GoodsSelection.OfUnit(sscc),
                         WINE.brand().party(WINE.brand()),
                         Optional.of(TestChannel.HAMBURG)))));
@@ -102,7 +102,7 @@ class BetweenOrganisationsIT {
     private static RecordingResult ship(String to) {
         return WINE.asShop(() -> APPLICATION
                 .the(MovementService.class)
-                .record(new ShipGoods(WINE.items(0, 0), to, Optional.of(TestChannel.HAMBURG))));
+                .record(new ShipGoodsCommand(WINE.items(0, 0), to, Optional.of(TestChannel.HAMBURG))));
     }
 
     @Test

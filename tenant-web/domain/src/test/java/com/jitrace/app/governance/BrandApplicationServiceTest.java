@@ -192,7 +192,7 @@ class BrandApplicationServiceTest {
                 .getFirst();
         TestSweeps.control();
         CanonicalJson content =
-                databases.control(session -> session.find(Proposal.class, id).content());
+                databases.control(session -> session.find(GovernanceProposal.class, id).content());
         assertThat(content.fields()).containsKeys("domain", "name").doesNotContainKeys("contact", "login");
     }
 

@@ -52,7 +52,7 @@ class ProposalSenderTest {
                 databases.control(Sql.of("UPDATE proposal SET state = 'READY' WHERE id = ?", id)::update);
                 for (Future<List<ProposalService.View>> listed : requests.invokeAll(readers)) {
                     assertThat(listed.get())
-                            .noneMatch(view -> view.id().equals(id) && view.state() == Proposal.State.READY);
+                            .noneMatch(view -> view.id().equals(id) && view.state() == GovernanceProposal.State.READY);
                 }
                 assertThat(APPLICATION.the(PartnerLookup.class).all(brand.id())).hasSize(1);
             }

@@ -11,8 +11,8 @@ import com.jitrace.app.consumer.report.ReportedVerdict;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.ReleaseGoods;
-import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.json.JsonFactory;
@@ -142,7 +142,7 @@ class LeavingIT {
                 Role.BRAND_ADMIN,
                 () -> APPLICATION
                         .the(MovementService.class)
-                        .record(new ReleaseGoods(new GoodsSelection.Range(ref, 0, 0), "L-1", Optional.empty()))));
+                        .record(new ReleaseGoodsCommand(new GoodsSelection.Range(ref, 0, 0), "L-1", Optional.empty()))));
         String login = accountService.login(brand.person(Role.BRAND_USER).accountId());
         String key = APPLICATION.the(ApiKeyIssuer.class).issue(login, "line", Duration.ofDays(300));
         ProblemReport.Subject subject = new ProblemReport.Subject(brand.gtin(1), code(ref), "OPEN");
@@ -181,7 +181,7 @@ class LeavingIT {
         TestChannel wine = TestChannel.unshared("Sold Singly");
         TestChannel.certified(wine.asBrand(() -> APPLICATION
                 .the(MovementService.class)
-                .record(new ReleaseGoods(wine.items(60, 99), TestChannel.LOT, Optional.of(TestChannel.LYON)))));
+                .record(new ReleaseGoodsCommand(wine.items(60, 99), TestChannel.LOT, Optional.of(TestChannel.LYON)))));
         wine.ship(wine.items(50, 79));
         wine.receive(wine.items(50, 79));
         wine.sell(wine.items(70, 70));
@@ -203,7 +203,7 @@ class LeavingIT {
         TestOrganisation gone = TestChannel.authorised("Gone Fishing");
         Function<Integer, RecordingResult> ship = item -> wine.asBrand(() -> APPLICATION
                 .the(MovementService.class)
-                .record(new ShipGoods(wine.items(item, item), gone.party(wine.brand()), Optional.empty())));
+                .record(new ShipGoodsCommand(wine.items(item, item), gone.party(wine.brand()), Optional.empty())));
         TestChannel.certified(ship.apply(0));
         assertThat(gone.as(Role.DISTRIBUTOR, dataExportService::ask)).isEqualTo(DataExportService.Asking.STARTED);
         Map<String, String> files = files(gone, Role.DISTRIBUTOR);

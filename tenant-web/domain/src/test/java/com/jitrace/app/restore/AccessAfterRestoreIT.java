@@ -113,7 +113,7 @@ class AccessAfterRestoreIT extends RestoreFixture {
         RouteControlService routeControlService = APPLICATION.the(RouteControlService.class);
         SignOnService signOnService = APPLICATION.the(SignOnService.class);
         try (TestReceiver receiver = new TestReceiver()) {
-            WebhookForm form = new WebhookForm("ERP", receiver.url(), List.of(InstallationRestored.TYPE));
+            WebhookForm form = new WebhookForm("ERP", receiver.url(), List.of(InstallationRestoredEvent.TYPE));
             asAdmin(() -> webhookService.add(form));
             asAdmin(() -> webhookService.switchOff(((WebhookService.Added) webhookService.add(form)).id()));
             asAdmin(() -> passportGrantService.grant("Customs", "AUTHORITY", "", 9));

@@ -14,7 +14,7 @@ import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.event.EventLog;
 import com.jitrace.app.organisation.event.StoredEvent;
-import com.jitrace.app.organisation.tenancy.AdministratorLogin;
+import com.jitrace.app.organisation.tenancy.DatabaseAdminLogin;
 import com.jitrace.app.organisation.tenancy.DatabaseServers;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -95,7 +95,7 @@ class RestoreIT extends RestoreFixture {
             restore(true, Optional.empty());
             assertThat(eventLog.after(brand.id(), cursor, Set.of(), 9))
                     .extracting(StoredEvent::type)
-                    .containsExactly(InstallationRestored.TYPE);
+                    .containsExactly(InstallationRestoredEvent.TYPE);
         }
         assertThat(given).doesNotHaveDuplicates();
     }
@@ -153,7 +153,7 @@ class RestoreIT extends RestoreFixture {
                         "MISSING 1 lift Brut",
                         "MISSING 2 receive " + shop.name());
         assertThat(shop.as(Role.DISTRIBUTOR, restoreReviewService::lost))
-                .extracting(LostRecord::type)
+                .extracting(RecordLostInRestore::type)
                 .containsExactly("receive");
     }
 
@@ -162,7 +162,7 @@ class RestoreIT extends RestoreFixture {
     @CsvSource({"19, 3", "30, 5"})
     void aDatabaseOfAReleaseIsMigratedFirst(String ownVersion, String readModelVersion) throws SQLException {
         OrganisationId old = OrganisationId.random(new SecureRandom());
-        AdministratorLogin login = Objects.requireNonNull(
+        DatabaseAdminLogin login = Objects.requireNonNull(
                 APPLICATION.the(DatabaseServers.class).logins().get(DatabaseServers.FIRST));
         run(List.of(SqlDump.createDatabase(database(old))));
         FluentConfiguration flyway = Flyway.configure()

@@ -20,8 +20,8 @@ import com.jitrace.app.goods.lot.LotForm;
 import com.jitrace.app.goods.lot.LotService;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.NameLotCommand;
-import com.jitrace.app.goods.movement.command.ReleaseGoods;
-import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.organisation.account.Role;
@@ -286,14 +286,14 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
         TestChannel goods = new TestChannel(brand, brand, product, brand.codes(product, 5));
         TestChannel.certified(asAdmin(() -> APPLICATION
                 .the(MovementService.class)
-                .record(new ReleaseGoods(goods.items(0, 4), TestChannel.LOT, Optional.of(TestChannel.HAMBURG)))));
+                .record(new ReleaseGoodsCommand(goods.items(0, 4), TestChannel.LOT, Optional.of(TestChannel.HAMBURG)))));
         return goods;
     }
 
     private void sell(TestChannel goods, int index) {
         assertThat(asAdmin(() -> APPLICATION
                         .the(MovementService.class)
-                        .record(new SellGoods(goods.items(index, index), TestChannel.HAMBURG))))
+                        .record(new SellGoodsCommand(goods.items(index, index), TestChannel.HAMBURG))))
                 .isInstanceOf(RecordingResult.Waiting.class);
     }
 

@@ -41,12 +41,12 @@ class ImportTableLimitsTest {
                             String text = (head + "code~name~\nK1~" + name + "~\n\nK2~\"a,b;c\"~" + foot)
                                     .replace("~", separator)
                                     .replace("\n", end);
-                            Table table = KIND.read(text.getBytes(Charset.forName(saved.split(":")[0])));
+                            ImportTable table = KIND.read(text.getBytes(Charset.forName(saved.split(":")[0])));
                             assertThat(table.rows())
                                     .as(text)
                                     .containsExactly(List.of("K1", name, ""), List.of("K2", "a,b;c", ""));
                             assertThat(table.line(2)).isEqualTo(head.startsWith("Sales") ? 6 : 4);
-                            assertThat(Table.parse(table.text())).isEqualTo(table);
+                            assertThat(ImportTable.parse(table.text())).isEqualTo(table);
                         }
                     }
                 }
@@ -83,7 +83,7 @@ class ImportTableLimitsTest {
                 "[Red]#,##0|1200|1200"
             })
     void theVisibleSheetWithTheTableIsReadWithItsFormats(String format, String number, String shown) throws Exception {
-        Table table = KIND.read(workbook(format, "<c s='1'><v>" + number + "</v></c>"));
+        ImportTable table = KIND.read(workbook(format, "<c s='1'><v>" + number + "</v></c>"));
         assertThat(table.rows()).containsExactly(List.of("K1", shown));
         assertThat(table.line(1)).isEqualTo(7);
         assertThat(table.notes()).containsExactly(LocalisableMessage.of("table.sheet", "Parts"));
@@ -151,12 +151,12 @@ class ImportTableLimitsTest {
 
     @Test
     void aRowWithManyTextsKeepsEachInItsColumn() throws UnreadableTableException {
-        Table table = KIND.read("code,name,a,b,c,d,\nK1,酒,,xy,1,2\nK2,酒,z,xy,1,,".getBytes(StandardCharsets.UTF_8));
+        ImportTable table = KIND.read("code,name,a,b,c,d,\nK1,酒,,xy,1,2\nK2,酒,z,xy,1,,".getBytes(StandardCharsets.UTF_8));
 
         assertThat(table.rows())
                 .containsExactly(
                         List.of("K1", "酒", "", "xy", "1", "2", ""), List.of("K2", "酒", "z", "xy", "1", "", ""));
-        assertThat(Table.parse(table.text())).isEqualTo(table);
+        assertThat(ImportTable.parse(table.text())).isEqualTo(table);
     }
 
     @Test
@@ -185,8 +185,8 @@ class ImportTableLimitsTest {
                         chance.nextBoolean() ? (byte) chance.nextInt() : file[chance.nextInt(file.length)];
             }
             try {
-                Table table = KIND.read(file);
-                assertThat(Table.parse(table.text())).isEqualTo(table);
+                ImportTable table = KIND.read(file);
+                assertThat(ImportTable.parse(table.text())).isEqualTo(table);
             } catch (UnreadableTableException e) {
                 assertThat(e.fault().in(Texts.in(Language.ENGLISH)))
                         .doesNotStartWith("table.")

@@ -31,7 +31,7 @@ class NonDataRowDetectorTest {
             Note: new,Hamburg,1      | true
             """)
     void aRowAmongTheDataIsKeptUnlessItBelongsToTheReport(String row, boolean kept) throws UnreadableTableException {
-        Table table =
+        ImportTable table =
                 KIND.read(("Shops in May,,\nname,city,staff\nA,Bonn,1\n" + row + "\nB,Köln,1\nTotal,,2\nChecked: Li,,")
                         .getBytes(StandardCharsets.UTF_8));
 
@@ -41,7 +41,7 @@ class NonDataRowDetectorTest {
     @ParameterizedTest
     @ValueSource(strings = {"----,----,-----", "-,,-"})
     void aLineBelowTheHeaderIsLeftOut(String line) throws UnreadableTableException {
-        Table table = KIND.read(("name,city,staff\n" + line + "\nA,Bonn,1").getBytes(StandardCharsets.UTF_8));
+        ImportTable table = KIND.read(("name,city,staff\n" + line + "\nA,Bonn,1").getBytes(StandardCharsets.UTF_8));
 
         assertThat(table.lines()).containsExactly(3);
     }

@@ -47,7 +47,7 @@ public final class SomeWorkbooks {
     }
 
     /** The code and arguments of each fault that the table has if this column is used. */
-    static String faultsIn(Table table, int column) {
+    static String faultsIn(ImportTable table, int column) {
         return new MappedTable(
                         table, List.of(ImportField.of("name")), new ColumnChoices(Map.of("name", column), Set.of()))
                 .faults().stream()

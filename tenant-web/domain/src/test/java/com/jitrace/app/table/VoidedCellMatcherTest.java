@@ -40,7 +40,7 @@ class VoidedCellMatcherTest {
             退货金额 | 12.50 | true
             """)
     void aCellSaysWhetherItsRowCounts(String header, String cell, boolean marked) {
-        Table table = new Table(List.of(header), List.of(List.of(cell)), List.of(2), List.of());
+        ImportTable table = new ImportTable(List.of(header), List.of(List.of(cell)), List.of(2), List.of());
         VoidedCellMatcher cells =
                 new VoidedCellMatcher(table, 0, EnumSet.allOf(VoidedRowMark.class), LocalDate.of(2027, 1, 4));
         assertThat(cells.test(cell)).isEqualTo(marked);

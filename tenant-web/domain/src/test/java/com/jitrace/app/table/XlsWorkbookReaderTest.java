@@ -56,7 +56,7 @@ class XlsWorkbookReaderTest {
 
     @Test
     void itIsReadLikeANewerOne() throws IOException, UnreadableTableException {
-        Table table = KIND.read(workbook());
+        ImportTable table = KIND.read(workbook());
 
         assertThat(table.rows())
                 .containsExactly(

@@ -23,7 +23,7 @@ class XlsxWorkbookReaderTest {
 
     @Test
     void hiddenRowsAreLeftOutWithANote() throws UnreadableTableException {
-        Table table = KIND.read(workbook(
+        ImportTable table = KIND.read(workbook(
                 row("", "K1") + row("hidden='1'", "K2") + row("hidden='true'", "K3") + row("hidden='0'", "K4"),
                 "",
                 ""));
@@ -55,7 +55,7 @@ class XlsxWorkbookReaderTest {
                 "<c><f>1+1</f><v/></c>",
                 "<c t='str'><f>A1</f></c>",
                 "<c><f>1+1</f><v>0</v></c>")) {
-            Table table = KIND.read(workbook("<row>" + text("K1") + cell + "</row>", "", COMPUTE));
+            ImportTable table = KIND.read(workbook("<row>" + text("K1") + cell + "</row>", "", COMPUTE));
 
             assertThat(SomeWorkbooks.faultsIn(table, 0)).isEmpty();
             assertThat(SomeWorkbooks.faultsIn(table, 1)).as(cell).contains("table.not-computed [2, lot");

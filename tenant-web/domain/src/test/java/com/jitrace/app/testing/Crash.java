@@ -17,7 +17,7 @@ public final class Crash {
 
     /**
      * @param place 0 is before the first commit, 1 after it, 2 before the second, and so on
-     * @param methods whose commits count, like "LateCommit.commit"
+     * @param methods whose commits count, like "DeferredCommit.commit"
      */
     public Crash(int place, Set<String> methods) {
         this.methods = methods;

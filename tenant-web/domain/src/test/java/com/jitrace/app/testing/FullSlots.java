@@ -1,6 +1,6 @@
 package com.jitrace.app.testing;
 
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.limit.MemoryWorkSlots;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ public final class FullSlots implements AutoCloseable {
     private FullSlots() {}
 
     /** Returns when all slots are taken. */
-    public static FullSlots of(WorkSlots slots) throws InterruptedException {
+    public static FullSlots of(MemoryWorkSlots slots) throws InterruptedException {
         FullSlots full = new FullSlots();
         CountDownLatch taken = new CountDownLatch(slots.count());
         for (int i = 0; i < slots.count(); i++) {
@@ -29,7 +29,7 @@ public final class FullSlots implements AutoCloseable {
     }
 
     /** The result of work that must wait for a slot. The slots are full until it waits; an error when it does not. */
-    public static <T> T holdUp(WorkSlots slots, Callable<T> work) throws Exception {
+    public static <T> T holdUp(MemoryWorkSlots slots, Callable<T> work) throws Exception {
         FutureTask<T> task = new FutureTask<>(work);
         boolean waited = false;
         try (FullSlots full = of(slots)) {

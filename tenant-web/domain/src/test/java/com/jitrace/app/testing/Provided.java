@@ -7,7 +7,7 @@ import com.jitrace.app.governance.OperatorKeys;
 import com.jitrace.app.organisation.account.SignedInPrincipal;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.background.BackgroundExecutor;
-import com.jitrace.app.organisation.domainvalidation.DomainTokens;
+import com.jitrace.app.organisation.domainvalidation.DomainTokenLookup;
 import com.jitrace.app.organisation.factor.PasskeyRelyingParty;
 import com.jitrace.app.organisation.job.JobFolder;
 import com.jitrace.app.organisation.key.KeyEncryptionKey;
@@ -182,8 +182,8 @@ class Provided {
 
     @Produces
     @Singleton
-    static DomainTokens domainProofs() {
-        return (domain, token) -> Optional.of(DomainTokens.Found.DNS).filter(found -> !domain.startsWith("no-token."));
+    static DomainTokenLookup domainProofs() {
+        return (domain, token) -> Optional.of(DomainTokenLookup.Found.DNS).filter(found -> !domain.startsWith("no-token."));
     }
 
     @Produces

@@ -3,10 +3,10 @@ package com.jitrace.app.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.ReceiveGoods;
-import com.jitrace.app.goods.movement.command.ReleaseGoods;
-import com.jitrace.app.goods.movement.command.SellGoods;
-import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.command.ReceiveGoodsCommand;
+import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
@@ -69,7 +69,7 @@ public record TestChannel(TestOrganisation brand, TestOrganisation shop, String 
         String product = brand.product(productName);
         TestChannel channel = new TestChannel(brand, shop, product, brand.codes(product, 100));
         certified(channel.asBrand(
-                () -> MOVEMENTS.record(new ReleaseGoods(channel.items(0, 59), LOT, Optional.of(LYON)))));
+                () -> MOVEMENTS.record(new ReleaseGoodsCommand(channel.items(0, 59), LOT, Optional.of(LYON)))));
         return channel;
     }
 
@@ -94,15 +94,15 @@ public record TestChannel(TestOrganisation brand, TestOrganisation shop, String 
     }
 
     public void ship(GoodsSelection items) {
-        certified(asBrand(() -> MOVEMENTS.record(new ShipGoods(items, shop.party(brand), Optional.of(LYON)))));
+        certified(asBrand(() -> MOVEMENTS.record(new ShipGoodsCommand(items, shop.party(brand), Optional.of(LYON)))));
     }
 
     public void receive(GoodsSelection items) {
-        certified(asShop(() -> MOVEMENTS.record(new ReceiveGoods(items, Optional.of(HAMBURG)))));
+        certified(asShop(() -> MOVEMENTS.record(new ReceiveGoodsCommand(items, Optional.of(HAMBURG)))));
     }
 
     public void sell(GoodsSelection items) {
-        certified(asShop(() -> MOVEMENTS.record(new SellGoods(items, HAMBURG))));
+        certified(asShop(() -> MOVEMENTS.record(new SellGoodsCommand(items, HAMBURG))));
     }
 
     public static void certified(RecordingResult recorded) {

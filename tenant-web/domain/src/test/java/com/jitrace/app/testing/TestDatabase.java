@@ -1,6 +1,6 @@
 package com.jitrace.app.testing;
 
-import com.jitrace.app.organisation.tenancy.AdministratorLogin;
+import com.jitrace.app.organisation.tenancy.DatabaseAdminLogin;
 import com.jitrace.app.organisation.tenancy.DatabaseServers;
 import com.jitrace.app.organisation.tenancy.TenantConnectionProvider;
 import com.jitrace.launcher.database.Access;
@@ -52,7 +52,7 @@ final class TestDatabase {
     private final DataFolder folder;
     private final Database server;
     private final Map<Integer, AgroalDataSource> pools = new ConcurrentHashMap<>();
-    private final Map<Integer, AdministratorLogin> logins = new ConcurrentHashMap<>();
+    private final Map<Integer, DatabaseAdminLogin> logins = new ConcurrentHashMap<>();
 
     TestDatabase(TestTransactions transactions) {
         this.transactions = transactions;
@@ -75,7 +75,7 @@ final class TestDatabase {
         remove(number);
         logins.put(
                 number,
-                new AdministratorLogin(
+                new DatabaseAdminLogin(
                         added.url(),
                         added.options(),
                         added.administrator().user(),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.packing.CasePackingService;
 import com.jitrace.app.goods.recording.PlaceInput;
@@ -150,7 +150,7 @@ public final class TestWorks {
         recorded(supplier(
                 MovementService.class,
                 movementService -> movementService.record(
-                        new ShipGoods(new GoodsSelection.Range(ref, first, last), makerParty, PLACE))));
+                        new ShipGoodsCommand(new GoodsSelection.Range(ref, first, last), makerParty, PLACE))));
     }
 
     public void recorded(RecordingResult recorded) {

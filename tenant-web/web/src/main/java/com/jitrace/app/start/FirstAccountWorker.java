@@ -1,7 +1,7 @@
 package com.jitrace.app.start;
 
 import com.jitrace.app.organisation.background.BackgroundWorker;
-import com.jitrace.app.start.demo.DemoSeeding;
+import com.jitrace.app.start.demo.DemoDataSeeder;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
@@ -9,26 +9,26 @@ import jakarta.inject.Inject;
 @ApplicationScoped
 class FirstAccountWorker implements BackgroundWorker {
     private final Settings settings;
-    private final DemoSeeding demo;
+    private final DemoDataSeeder demoDataSeeder;
     private final OperatorInvitationFile operatorInvitationFile;
     private final FirstBrandRequests firstBrand;
 
     @Inject
     FirstAccountWorker(
             Settings settings,
-            DemoSeeding demo,
+            DemoDataSeeder demoDataSeeder,
             OperatorInvitationFile operatorInvitationFile,
             FirstBrandRequests firstBrand) {
         this.firstBrand = firstBrand;
         this.settings = settings;
-        this.demo = demo;
+        this.demoDataSeeder = demoDataSeeder;
         this.operatorInvitationFile = operatorInvitationFile;
     }
 
     @Override
     public void start(Threads threads) {
         if (settings.demo()) {
-            demo.start(threads);
+            demoDataSeeder.start(threads);
         } else {
             threads.start("operators", () -> {
                 operatorInvitationFile.write();

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.organisation.account.WorkOrigin;
+import com.jitrace.app.organisation.account.UserActionChannel;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -61,7 +61,7 @@ class FirstBrandCommand {
                         "JiTrace",
                         operators.name(),
                         Set.of(Role.OPERATOR)),
-                WorkOrigin.ACCEPTED_JOB);
+                UserActionChannel.ACCEPTED_JOB);
         FirstBrandAdmissionService.Outcome outcome = firstBrandAdmissionService.admit(brand);
         return outcome instanceof FirstBrandAdmissionService.Admitted admitted
                 ? whenFinal(operators.id(), admitted)

@@ -5,9 +5,9 @@ import com.jitrace.app.extension.PluginReport;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.governance.OperatorKeys;
 import com.jitrace.app.organisation.background.BackgroundExecutor;
-import com.jitrace.app.organisation.domainvalidation.DomainTokens;
-import com.jitrace.app.organisation.domainvalidation.FileDomainTokens;
-import com.jitrace.app.organisation.domainvalidation.NetworkDomainTokens;
+import com.jitrace.app.organisation.domainvalidation.DomainTokenLookup;
+import com.jitrace.app.organisation.domainvalidation.DomainTokenFileLookup;
+import com.jitrace.app.organisation.domainvalidation.DomainTokenDnsLookup;
 import com.jitrace.app.organisation.factor.PasskeyRelyingParty;
 import com.jitrace.app.organisation.job.JobFolder;
 import com.jitrace.app.organisation.key.KeyEncryptionKey;
@@ -22,7 +22,7 @@ import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.outbound.OutboundGuard;
 import com.jitrace.app.outbound.OutboundPolicy;
 import com.jitrace.app.restore.BackupState;
-import com.jitrace.app.start.demo.DemoPlace;
+import com.jitrace.app.start.demo.DemoFileLocation;
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.sync.chainstatus.InitialChainRulesRepository;
 import com.jitrace.chain.gateway.ChainGateway;
@@ -128,8 +128,8 @@ public class InfrastructureProducers {
 
     @Produces
     @Singleton
-    DemoPlace demoPlace() {
-        return new DemoPlace(
+    DemoFileLocation demoPlace() {
+        return new DemoFileLocation(
                 settings.home().resolve("demo.json"),
                 settings.demo() && settings.loopback(),
                 settings.demoParts(),
@@ -172,11 +172,11 @@ public class InfrastructureProducers {
 
     @Produces
     @Singleton
-    DomainTokens domainProofs() {
-        DomainTokens network =
-                new NetworkDomainTokens(settings.nameServer(), new OutboundGuard(OutboundPolicy.PUBLIC_ONLY));
+    DomainTokenLookup domainProofs() {
+        DomainTokenLookup network =
+                new DomainTokenDnsLookup(settings.nameServer(), new OutboundGuard(OutboundPolicy.PUBLIC_ONLY));
         return settings.demo() && settings.loopback()
-                ? new FileDomainTokens(settings.home().resolve("domain-proofs.csv"), network)
+                ? new DomainTokenFileLookup(settings.home().resolve("domain-proofs.csv"), network)
                 : network;
     }
 

@@ -3,7 +3,7 @@ package com.jitrace.app.start;
 import com.jitrace.app.organisation.mail.MailOAuthTokens;
 import com.jitrace.app.organisation.mail.MailTransport;
 import com.jitrace.app.organisation.mail.SmtpTransport;
-import com.jitrace.app.organisation.tenancy.AdministratorLogin;
+import com.jitrace.app.organisation.tenancy.DatabaseAdminLogin;
 import com.jitrace.app.organisation.tenancy.DatabaseServers;
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import java.net.InetSocketAddress;
@@ -99,7 +99,7 @@ record Settings(
     }
 
     private static DatabaseServers databaseServers(Source source) {
-        Map<Integer, AdministratorLogin> logins = new HashMap<>();
+        Map<Integer, DatabaseAdminLogin> logins = new HashMap<>();
         for (int server = DatabaseServers.FIRST; server <= DatabaseServers.SERVERS_MAX; server++) {
             if (server == DatabaseServers.FIRST
                     || source.find(DatabaseServers.setting(server, "URL")).isPresent()) {
@@ -109,8 +109,8 @@ record Settings(
         return new DatabaseServers(Map.copyOf(logins));
     }
 
-    private static AdministratorLogin login(Source source, int server) {
-        return new AdministratorLogin(
+    private static DatabaseAdminLogin login(Source source, int server) {
+        return new DatabaseAdminLogin(
                 withSlash(source.required(DatabaseServers.setting(server, "URL"))),
                 source.find(DatabaseServers.setting(server, "OPTIONS")).orElse(""),
                 source.required(DatabaseServers.setting(server, "ADMIN_USER")),

@@ -57,12 +57,12 @@ class AlertNotifications implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(AlertRaised.TYPE);
+        return Set.of(AlertRaisedEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
-        AlertRaised raised = event.as(AlertRaised.class);
+        AlertRaisedEvent raised = event.as(AlertRaisedEvent.class);
         if (raised.strength().equals(AlertStrength.STRONG.name())) {
             news(organisation, raised, KIND, NOTIFIED_PER_HOUR_MAX)
                     .ifPresent(news -> notificationCreator.roles(organisation, READERS, event, news));
@@ -73,7 +73,7 @@ class AlertNotifications implements DomainEventListener {
         return Result.DONE;
     }
 
-    private Optional<NewNotification> news(OrganisationId brand, AlertRaised raised, String kind, int perHourMax) {
+    private Optional<NewNotification> news(OrganisationId brand, AlertRaisedEvent raised, String kind, int perHourMax) {
         return databases.inTransaction(
                 brand,
                 () -> alertRepository

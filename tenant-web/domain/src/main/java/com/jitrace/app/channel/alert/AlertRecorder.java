@@ -39,7 +39,7 @@ public class AlertRecorder {
         if (before.filter(Alert::isOpen)
                 .map(open -> isStronger(finding, open.finding()))
                 .orElse(true)) {
-            eventPublisher.publish(new AlertRaised(
+            eventPublisher.publish(new AlertRaisedEvent(
                     alert.id(), finding.kind().name(), finding.strength().name(), alert.partner()));
         }
         return Optional.of(alert);

@@ -24,8 +24,8 @@ import org.hibernate.Session;
 class CaseItemLineQueries {
     record Stretch(String ref, int first, int last, List<CheckPlace> places, String holder) {}
 
-    private record Packing(String caseNumber, String palletNumber, CaseItemLine.Shipment shipment) {
-        static final Packing NONE = new Packing("", "", CaseItemLine.Shipment.NONE);
+    private record Packing(String caseNumber, String palletNumber, CaseItemGroup.Shipment shipment) {
+        static final Packing NONE = new Packing("", "", CaseItemGroup.Shipment.NONE);
     }
 
     private final DespatchRepository despatchRepository;
@@ -49,23 +49,23 @@ class CaseItemLineQueries {
     }
 
     /** @param partner whom the lines do not name as their holder, or "" */
-    List<CaseItemLine> of(List<Stretch> stretches, String partner) {
+    List<CaseItemGroup> of(List<Stretch> stretches, String partner) {
         Map<String, String> names = partyNames();
-        List<CaseItemLine> lines = new ArrayList<>();
+        List<CaseItemGroup> lines = new ArrayList<>();
         stretches.stream()
                 .collect(Collectors.groupingBy(stretch -> List.of(stretch.ref(), stretch.holder())))
                 .values()
                 .forEach(ofOneHolder -> lines.addAll(ofBatchAndHolder(ofOneHolder, partner, names)));
         lines.sort(
-                Comparator.comparingLong((CaseItemLine line) -> line.shipment().at())
-                        .thenComparing(CaseItemLine::palletNumber)
-                        .thenComparing(CaseItemLine::caseNumber)
+                Comparator.comparingLong((CaseItemGroup line) -> line.shipment().at())
+                        .thenComparing(CaseItemGroup::palletNumber)
+                        .thenComparing(CaseItemGroup::caseNumber)
                         .thenComparing(line -> line.items().ref())
                         .thenComparingInt(line -> line.items().first()));
         return lines;
     }
 
-    private List<CaseItemLine> ofBatchAndHolder(List<Stretch> stretches, String partner, Map<String, String> names) {
+    private List<CaseItemGroup> ofBatchAndHolder(List<Stretch> stretches, String partner, Map<String, String> names) {
         String ref = stretches.getFirst().ref();
         String holder = stretches.getFirst().holder();
         int first = stretches.stream().mapToInt(Stretch::first).min().orElseThrow();
@@ -75,13 +75,13 @@ class CaseItemLineQueries {
                 stretch -> wanted.put(new ItemRangeMap.Range<>(stretch.first(), stretch.last(), stretch.places())));
         ItemRangeMap<Packing> packings = packings(ref, first, last, holder, names);
         String holderName = holder.equals(partner) ? "" : names.getOrDefault(holder, "");
-        List<CaseItemLine> lines = new ArrayList<>();
+        List<CaseItemGroup> lines = new ArrayList<>();
         for (ItemRangeMap.Range<List<CheckPlace>> stretch : wanted.within(first, last)) {
             for (ItemRangeMap.Range<Packing> part : packings.within(stretch.first(), stretch.last())) {
                 Packing packing = part.value();
                 append(
                         lines,
-                        new CaseItemLine(
+                        new CaseItemGroup(
                                 new ItemNumberRange(ref, part.first(), part.last()),
                                 packing.caseNumber(),
                                 packing.palletNumber(),
@@ -93,7 +93,7 @@ class CaseItemLineQueries {
         return lines;
     }
 
-    private static void append(List<CaseItemLine> lines, CaseItemLine line) {
+    private static void append(List<CaseItemGroup> lines, CaseItemGroup line) {
         ItemNumberRange items = line.items();
         if (!lines.isEmpty()
                 && lines.getLast().items().last() + 1 == items.first()
@@ -121,7 +121,7 @@ class CaseItemLineQueries {
                             numbers.computeIfAbsent(row.getString("entry"), despatchRepository::adviceOf);
                     return packing(
                             row,
-                            new CaseItemLine.Shipment(
+                            new CaseItemGroup.Shipment(
                                     row.getLong("shipped_at"),
                                     names.getOrDefault(row.getString("author"), ""),
                                     advice.map(DespatchAdvice::order).orElse(""),
@@ -144,7 +144,7 @@ class CaseItemLineQueries {
                                 new Packing(
                                         row.getString("case_number"),
                                         row.getString("pallet_number"),
-                                        CaseItemLine.Shipment.NONE)))
+                                        CaseItemGroup.Shipment.NONE)))
                 .forEach(unit -> byUnit.put(unit.getKey(), unit.getValue()));
         return itemPackingQueries.packedRuns(ref, first, last).stream()
                 .map(run -> new ItemRangeMap.Range<>(
@@ -152,7 +152,7 @@ class CaseItemLineQueries {
                 .toList();
     }
 
-    private static ItemRangeMap.Range<Packing> packing(ResultSet row, CaseItemLine.Shipment shipment)
+    private static ItemRangeMap.Range<Packing> packing(ResultSet row, CaseItemGroup.Shipment shipment)
             throws SQLException {
         return new ItemRangeMap.Range<>(
                 row.getInt("first_index"),

@@ -12,9 +12,9 @@ import java.util.stream.Stream;
  *
  * @param cut whether the alert has more than {@link CaseFactQueries#STRETCHES_MAX} stretches, of which only the first are here
  */
-public record CaseItems(List<CaseItemLine> lines, boolean cut) {
+public record CaseItems(List<CaseItemGroup> lines, boolean cut) {
     /** What one shipment brought of these items. */
-    public record Shipped(CaseItemLine.Shipment shipment, int items, long cases) {
+    public record Shipped(CaseItemGroup.Shipment shipment, int items, long cases) {
         public String in(Texts text, String unit) {
             return text.sayCounting(unit, "case.shipment", shipment.in(text), items, cases);
         }
@@ -25,25 +25,25 @@ public record CaseItems(List<CaseItemLine> lines, boolean cut) {
     }
 
     public int count() {
-        return lines.stream().mapToInt(CaseItemLine::count).sum();
+        return lines.stream().mapToInt(CaseItemGroup::count).sum();
     }
 
     public boolean hasUnits() {
-        return lines.stream().anyMatch(CaseItemLine::isPacked);
+        return lines.stream().anyMatch(CaseItemGroup::isPacked);
     }
 
     /** Oldest first. */
     public List<Shipped> shipments() {
         return lines.stream()
-                .filter(line -> !line.shipment().equals(CaseItemLine.Shipment.NONE))
-                .collect(Collectors.groupingBy(CaseItemLine::shipment, LinkedHashMap::new, Collectors.toList()))
+                .filter(line -> !line.shipment().equals(CaseItemGroup.Shipment.NONE))
+                .collect(Collectors.groupingBy(CaseItemGroup::shipment, LinkedHashMap::new, Collectors.toList()))
                 .entrySet()
                 .stream()
                 .map(group -> new Shipped(
                         group.getKey(),
-                        group.getValue().stream().mapToInt(CaseItemLine::count).sum(),
+                        group.getValue().stream().mapToInt(CaseItemGroup::count).sum(),
                         group.getValue().stream()
-                                .map(CaseItemLine::caseNumber)
+                                .map(CaseItemGroup::caseNumber)
                                 .filter(number -> !number.isEmpty())
                                 .distinct()
                                 .count()))

@@ -21,7 +21,7 @@ public class SellerVisitItemQueries {
     }
 
     /** How the item came to its holder. */
-    public CaseItemLine line(CheckedItem item) {
+    public CaseItemGroup line(CheckedItem item) {
         return caseItemLineQueries
                 .of(
                         List.of(new CaseItemLineQueries.Stretch(

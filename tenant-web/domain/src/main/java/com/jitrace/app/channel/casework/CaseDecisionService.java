@@ -135,7 +135,7 @@ public class CaseDecisionService {
                 id,
                 new CaseTimelineEntry(
                         CaseStepKind.DECIDED, unitOfWork.user().displayName(), decision.name(), words, now));
-        eventPublisher.publish(new CaseDecided(id, decision.name()));
+        eventPublisher.publish(new CaseDecidedEvent(id, decision.name()));
         log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.CASE_DECIDED, id + " " + decision);
     }
 }

@@ -13,10 +13,10 @@ class CaseNotifications {
     @Produces
     DomainEventListener notifier(NotificationCreator notificationCreator) {
         return new Notifier("case-notifications", notificationCreator)
-                .on(CaseAssigned.TYPE, CaseAssigned.class, CaseNotifications::message);
+                .on(CaseAssignedEvent.TYPE, CaseAssignedEvent.class, CaseNotifications::message);
     }
 
-    private static Notifier.Message message(CaseAssigned assigned) {
+    private static Notifier.Message message(CaseAssignedEvent assigned) {
         return NotificationRecipients.person(assigned.account())
                 .get("case.assigned", String.valueOf(assigned.alert()), "/console/case.xhtml?id=" + assigned.alert());
     }

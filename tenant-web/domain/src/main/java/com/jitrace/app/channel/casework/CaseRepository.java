@@ -7,7 +7,7 @@ import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ProblemReportRepository;
 import com.jitrace.app.consumer.report.ReportHandlingService;
 import com.jitrace.app.consumer.report.ReportKind;
-import com.jitrace.app.goods.media.CleanPhoto;
+import com.jitrace.app.goods.media.ReencodedPhoto;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -63,7 +63,7 @@ class CaseRepository {
     }
 
     /** Counts the reports that raised an alert, together with a further one. */
-    ReportTally tallyWith(long alertId, ProblemReport report) {
+    PartnerReportCount tallyWith(long alertId, ProblemReport report) {
         return Sql.of(
                         "SELECT COUNT(*) AS reports, COUNT(DISTINCT NULLIF(ref, ''), item_index) AS items, COUNT(DISTINCT reported_at DIV ?) AS days, "
                                 + SOURCES + " FROM ?",
@@ -71,7 +71,7 @@ class CaseRepository {
                         reportsWith(alertId, report))
                 .list(
                         session,
-                        row -> new ReportTally(
+                        row -> new PartnerReportCount(
                                 report.words().kind(),
                                 row.getInt("reports"),
                                 row.getInt("items"),
@@ -153,9 +153,9 @@ class CaseRepository {
                 .list(session, row -> row.getLong("alert_id"));
     }
 
-    Optional<CleanPhoto> findPhoto(long id, String hash) {
+    Optional<ReencodedPhoto> findPhoto(long id, String hash) {
         return Sql.of("SELECT content FROM case_photo WHERE alert_id = ? AND hash = ?", id, Sql.ascii(hash))
-                .list(session, row -> new CleanPhoto(row.getBytes("content")))
+                .list(session, row -> new ReencodedPhoto(row.getBytes("content")))
                 .stream()
                 .findFirst();
     }

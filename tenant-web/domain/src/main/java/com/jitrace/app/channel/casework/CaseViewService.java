@@ -6,7 +6,7 @@ import com.jitrace.app.channel.casefacts.CaseFactQueries;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ProblemReportRepository;
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
-import com.jitrace.app.goods.media.CleanPhoto;
+import com.jitrace.app.goods.media.ReencodedPhoto;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -101,7 +101,7 @@ public class CaseViewService {
     }
 
     /** One of the case's photos. */
-    public Optional<CleanPhoto> one(long id, String hash) {
+    public Optional<ReencodedPhoto> one(long id, String hash) {
         return unitOfWork.inTransaction(() -> caseRepository.findPhoto(id, hash));
     }
 }

@@ -2,7 +2,7 @@ package com.jitrace.app.channel.casework;
 
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.consumer.report.ProblemReport;
-import com.jitrace.app.goods.media.CleanPhoto;
+import com.jitrace.app.goods.media.ReencodedPhoto;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -80,7 +80,7 @@ public class CaseworkService {
                         colleague.map(SignedInUser::displayName).orElse(""),
                         "");
                 if (colleague.isPresent() && !account.equals(unitOfWork.user().accountId())) {
-                    eventPublisher.publish(new CaseAssigned(id, account, entry));
+                    eventPublisher.publish(new CaseAssignedEvent(id, account, entry));
                 }
             }
             return CaseStepResult.DONE;
@@ -100,8 +100,8 @@ public class CaseworkService {
 
     /** Keeps only the pixels of an upload. The same photo is added once. Throws {@link com.jitrace.app.limit.NoFreeSlotException} when too many come at once. */
     public CaseStepResult addPhoto(long id, byte[] upload, String caption) {
-        Optional<CleanPhoto> photo =
-                caption.length() > CAPTION_CHARACTERS_MAX ? Optional.empty() : CleanPhoto.of(upload);
+        Optional<ReencodedPhoto> photo =
+                caption.length() > CAPTION_CHARACTERS_MAX ? Optional.empty() : ReencodedPhoto.of(upload);
         if (photo.isEmpty()) {
             return CaseStepResult.NOT_A_PHOTO;
         }

@@ -6,9 +6,9 @@ import com.jitrace.app.channel.alert.AlertRecorder;
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ProblemReportRepository;
-import com.jitrace.app.consumer.report.ReportReceived;
+import com.jitrace.app.consumer.report.ReportReceivedEvent;
 import com.jitrace.app.consumer.report.ReportStatus;
-import com.jitrace.app.consumer.report.ReportsClosed;
+import com.jitrace.app.consumer.report.ReportsClosedEvent;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
@@ -57,17 +57,17 @@ class ReportAlertListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(ReportReceived.TYPE, ReportsClosed.TYPE);
+        return Set.of(ReportReceivedEvent.TYPE, ReportsClosedEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
         return databases.inTransaction(organisation, () -> {
-            if (event.type().equals(ReportsClosed.TYPE)) {
+            if (event.type().equals(ReportsClosedEvent.TYPE)) {
                 endAnswered();
             } else {
                 problemReportRepository
-                        .find(event.as(ReportReceived.class).report())
+                        .find(event.as(ReportReceivedEvent.class).report())
                         .filter(this::isNew)
                         .ifPresent(this::raise);
             }
@@ -88,7 +88,7 @@ class ReportAlertListener implements DomainEventListener {
         String group = report.words().kind() + "/" + partner + "/" + report.productId() + "/";
         CaseRepository.OpenAlert open =
                 caseRepository.lockOpenAlert(group).orElse(new CaseRepository.OpenAlert(0, group + report.reference()));
-        ReportTally tally = caseRepository.tallyWith(open.id(), report);
+        PartnerReportCount tally = caseRepository.tallyWith(open.id(), report);
         List<String> places = caseRepository.regionsWith(open.id(), report);
         AlertFinding finding = new AlertFinding(
                 AlertKind.CONSUMER_REPORT,

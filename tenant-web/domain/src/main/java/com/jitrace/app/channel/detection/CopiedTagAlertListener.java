@@ -4,7 +4,7 @@ import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRecorder;
 import com.jitrace.app.channel.alert.AlertStrength;
-import com.jitrace.app.consumer.tap.TagDoubted;
+import com.jitrace.app.consumer.tap.TagDoubtedEvent;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -46,16 +46,16 @@ class CopiedTagAlertListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(TagDoubted.TYPE);
+        return Set.of(TagDoubtedEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
-        databases.inTransaction(organisation, () -> alertRecorder.raise(finding(event.as(TagDoubted.class))));
+        databases.inTransaction(organisation, () -> alertRecorder.raise(finding(event.as(TagDoubtedEvent.class))));
         return Result.DONE;
     }
 
-    private AlertFinding finding(TagDoubted tag) {
+    private AlertFinding finding(TagDoubtedEvent tag) {
 
         ItemState state = readModelQueries.state(tag.batch(), tag.item());
         int furtherChips = Math.max(0, tag.chips() - 1);
@@ -84,7 +84,7 @@ class CopiedTagAlertListener implements DomainEventListener {
     }
 
     /** Anybody who knows a code can send wrong signatures, so they stay a weak sign. A second chip needs the keys. */
-    private static AlertStrength strength(TagDoubted tag) {
+    private static AlertStrength strength(TagDoubtedEvent tag) {
         if (tag.chips() > 1) {
             return AlertStrength.STRONG;
         }

@@ -9,8 +9,8 @@ import com.jitrace.app.consumer.scananalysis.AlertThresholds;
 import com.jitrace.app.consumer.scananalysis.CheckConcern;
 import com.jitrace.app.consumer.scananalysis.CountryCheckShare;
 import com.jitrace.app.consumer.scananalysis.DiversionDestinationQueries;
-import com.jitrace.app.consumer.scananalysis.GoodsSighted;
-import com.jitrace.app.consumer.scananalysis.LotSightings;
+import com.jitrace.app.consumer.scananalysis.GoodsSightedEvent;
+import com.jitrace.app.consumer.scananalysis.LotSightingCounts;
 import com.jitrace.app.consumer.scananalysis.SightingRepository;
 import com.jitrace.app.governance.territory.TerritoryQueries;
 import jakarta.enterprise.context.Dependent;
@@ -44,7 +44,7 @@ record DiversionDetector(
     }
 
     /** Judges the destination of a check within the partner's country. */
-    Optional<AlertFinding> ofDestination(GoodsSighted sighted) {
+    Optional<AlertFinding> ofDestination(GoodsSightedEvent sighted) {
         return destinations().routeOf(sighted).flatMap(this::ofRoute);
     }
 
@@ -153,8 +153,8 @@ record DiversionDetector(
     }
 
     private Optional<Signs> byShare(
-            String party, SightingRepository all, Function<SightingRepository, LotSightings> count) {
-        LotSightings shares = count.apply(all);
+            String party, SightingRepository all, Function<SightingRepository, LotSightingCounts> count) {
+        LotSightingCounts shares = count.apply(all);
         SightingRepository outside = all.with(CheckConcern.OUTSIDE);
         List<AlertFinding.Reason> reasons = new ArrayList<>();
         boolean named = shares.isDiverted(thresholds);
@@ -179,7 +179,7 @@ record DiversionDetector(
 
     /** Leaves out the destinations that have an alert of their own. */
     private Optional<Signs> scattered(
-            String party, SightingRepository all, Function<SightingRepository, LotSightings> count) {
+            String party, SightingRepository all, Function<SightingRepository, LotSightingCounts> count) {
         List<String> alerted = standing(party)
                 .flatMap(finding -> finding.destination().stream())
                 .toList();
@@ -194,7 +194,7 @@ record DiversionDetector(
                                 new AlertFinding.Reason("scattered", ""))));
     }
 
-    private Optional<Signs> byGuesses(SightingRepository outside, LotSightings shares) {
+    private Optional<Signs> byGuesses(SightingRepository outside, LotSightingCounts shares) {
         return shares.seemsDiverted(thresholds)
                 ? Optional.of(new Signs(
                         outside.guessed(),

@@ -4,9 +4,9 @@ import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRecorder;
 import com.jitrace.app.channel.alert.AlertStrength;
-import com.jitrace.app.consumer.ownership.RegisteredAfterFarCheck;
-import com.jitrace.app.consumer.ownership.RegisteredFarAway;
-import com.jitrace.app.consumer.ownership.RegisteredUnreleased;
+import com.jitrace.app.consumer.ownership.RegisteredAfterFarCheckEvent;
+import com.jitrace.app.consumer.ownership.RegisteredFarAwayEvent;
+import com.jitrace.app.consumer.ownership.RegisteredUnreleasedEvent;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -36,27 +36,27 @@ class FarRegistrationAlertListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(RegisteredFarAway.TYPE, RegisteredUnreleased.TYPE, RegisteredAfterFarCheck.TYPE);
+        return Set.of(RegisteredFarAwayEvent.TYPE, RegisteredUnreleasedEvent.TYPE, RegisteredAfterFarCheckEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
         AlertFinding finding = switch (event.type()) {
-            case RegisteredUnreleased.TYPE -> finding(event.as(RegisteredUnreleased.class));
+            case RegisteredUnreleasedEvent.TYPE -> finding(event.as(RegisteredUnreleasedEvent.class));
             // anybody can have made that one check
-            case RegisteredAfterFarCheck.TYPE ->
+            case RegisteredAfterFarCheckEvent.TYPE ->
                 finding(
                                 AlertKind.FAR_CHECK_REGISTRATION,
-                                event.as(RegisteredAfterFarCheck.class).check())
+                                event.as(RegisteredAfterFarCheckEvent.class).check())
                         .uncorroborated();
-            default -> finding(AlertKind.FAR_REGISTRATION, event.as(RegisteredFarAway.class));
+            default -> finding(AlertKind.FAR_REGISTRATION, event.as(RegisteredFarAwayEvent.class));
         };
         databases.inTransaction(organisation, () -> alertRecorder.raise(finding));
         return Result.DONE;
     }
 
     /** A traveller may have bought the item where it was recorded and named their home, so distance alone is not a strong sign. */
-    private static AlertFinding finding(AlertKind kind, RegisteredFarAway far) {
+    private static AlertFinding finding(AlertKind kind, RegisteredFarAwayEvent far) {
         List<AlertFinding.Reason> reasons = new ArrayList<>();
         if (far.missing()) {
             reasons.add(new AlertFinding.Reason("registered-missing", ""));
@@ -75,7 +75,7 @@ class FarRegistrationAlertListener implements DomainEventListener {
                 reasons);
     }
 
-    private static AlertFinding finding(RegisteredUnreleased early) {
+    private static AlertFinding finding(RegisteredUnreleasedEvent early) {
         return new AlertFinding(
                 AlertKind.UNRELEASED_REGISTRATION,
                 early.key(),

@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.projection.EntryCertified;
+import com.jitrace.app.sync.projection.EntryCertifiedEvent;
 import com.jitrace.app.sync.readmodel.ForeignReturnQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -58,7 +58,7 @@ class ForeignReturnAlertListener implements DomainEventListener {
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
-        EntryCertified entry = event.as(EntryCertified.class);
+        EntryCertifiedEvent entry = event.as(EntryCertifiedEvent.class);
         return databases.inTransaction(organisation, () -> {
             if (brandGoodsQueries.partnerName(entry.author()).isEmpty()) {
                 return Result.DONE;

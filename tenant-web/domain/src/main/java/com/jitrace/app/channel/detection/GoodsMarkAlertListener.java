@@ -7,8 +7,8 @@ import com.jitrace.app.consumer.scananalysis.AlertThresholdRepository;
 import com.jitrace.app.consumer.scananalysis.CheckConcern;
 import com.jitrace.app.consumer.scananalysis.SightingRepository;
 import com.jitrace.app.geo.AreaHierarchy;
-import com.jitrace.app.goods.mark.GoodsMarked;
-import com.jitrace.app.governance.territory.TerritoryBackdated;
+import com.jitrace.app.goods.mark.GoodsMarkedEvent;
+import com.jitrace.app.governance.territory.TerritoryBackdatedEvent;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -56,16 +56,16 @@ class GoodsMarkAlertListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(GoodsMarked.TYPE, TerritoryBackdated.TYPE);
+        return Set.of(GoodsMarkedEvent.TYPE, TerritoryBackdatedEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
         return databases.inTransaction(organisation, () -> {
-            if (event.type().equals(TerritoryBackdated.TYPE)) {
+            if (event.type().equals(TerritoryBackdatedEvent.TYPE)) {
                 excuse(
                         diversionsFactory.create(alertThresholdRepository.find(), event.happenedAt()),
-                        event.as(TerritoryBackdated.class));
+                        event.as(TerritoryBackdatedEvent.class));
                 return Result.DONE;
             }
             SightingRepository lost =
@@ -87,7 +87,7 @@ class GoodsMarkAlertListener implements DomainEventListener {
         });
     }
 
-    private void excuse(DiversionDetector diversions, TerritoryBackdated territory) {
+    private void excuse(DiversionDetector diversions, TerritoryBackdatedEvent territory) {
         SightingRepository outside = alertDetectionQueries
                 .sightingsSince(territory.party(), territory.from())
                 .with(CheckConcern.OUTSIDE);

@@ -4,12 +4,12 @@ import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRecorder;
 import com.jitrace.app.channel.alert.AlertStrength;
-import com.jitrace.app.consumer.scananalysis.OpenedItemChecked;
-import com.jitrace.app.consumer.unsealing.Unsealing;
+import com.jitrace.app.consumer.scananalysis.OpenedItemCheckedEvent;
+import com.jitrace.app.consumer.unsealing.ItemUnsealing;
 import com.jitrace.app.consumer.unsealing.UnsealingCheckRepository;
 import com.jitrace.app.consumer.unsealing.UnsealingCheckRepository.LaterCheck;
 import com.jitrace.app.consumer.unsealing.UnsealingRepository;
-import com.jitrace.app.consumer.unsealing.UnsealingWithdrawn;
+import com.jitrace.app.consumer.unsealing.UnsealingWithdrawnEvent;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
@@ -56,16 +56,16 @@ class RefillListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(OpenedItemChecked.TYPE, UnsealingWithdrawn.TYPE);
+        return Set.of(OpenedItemCheckedEvent.TYPE, UnsealingWithdrawnEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
         return databases.inTransaction(organisation, () -> {
-            if (event.type().equals(OpenedItemChecked.TYPE)) {
-                note(event.as(OpenedItemChecked.class), event.happenedAt());
+            if (event.type().equals(OpenedItemCheckedEvent.TYPE)) {
+                note(event.as(OpenedItemCheckedEvent.class), event.happenedAt());
             } else {
-                UnsealingWithdrawn withdrawn = event.as(UnsealingWithdrawn.class);
+                UnsealingWithdrawnEvent withdrawn = event.as(UnsealingWithdrawnEvent.class);
                 checks.delete(withdrawn.batch(), withdrawn.item());
                 alertRecorder.end(
                         AlertKind.CHECKS_AFTER_SALE, AlertFinding.subjectOfOpened(withdrawn.batch(), withdrawn.item()));
@@ -74,7 +74,7 @@ class RefillListener implements DomainEventListener {
         });
     }
 
-    private void note(OpenedItemChecked check, long now) {
+    private void note(OpenedItemCheckedEvent check, long now) {
         Optional<UnsealingRepository.Row> first = unsealings.find(check.batch(), check.item());
         if (first.filter(UnsealingRepository.Row::withdrawn).isEmpty()) {
             checks.add(
@@ -87,14 +87,14 @@ class RefillListener implements DomainEventListener {
     }
 
     /** Anybody can check an empty bottle, so without its hidden code the alert is weak and names no partner. */
-    private AlertFinding finding(OpenedItemChecked check, Optional<Unsealing> first, long now) {
+    private AlertFinding finding(OpenedItemCheckedEvent check, Optional<ItemUnsealing> first, long now) {
         List<LaterCheck> all = checks.of(check.batch(), check.item());
         List<String> places = all.stream()
                 .map(LaterCheck::area)
                 .filter(area -> !area.isEmpty())
                 .distinct()
                 .toList();
-        String openedIn = first.map(Unsealing::area).orElse("");
+        String openedIn = first.map(ItemUnsealing::area).orElse("");
         boolean usedAgain = all.stream().anyMatch(LaterCheck::withHiddenCode);
         boolean elsewhere =
                 !openedIn.isEmpty() && places.stream().anyMatch(area -> !AreaHierarchy.overlap(area, openedIn));
@@ -103,7 +103,7 @@ class RefillListener implements DomainEventListener {
                 : checks.countUsedAgain(check.partner(), now - AlertFinding.PARTNER_PERIOD.toMillis());
 
         List<AlertFinding.Reason> reasons = new ArrayList<>();
-        first.map(Unsealing::openedOn)
+        first.map(ItemUnsealing::openedOn)
                 .filter(day -> !day.isEmpty())
                 .ifPresent(day -> reasons.add(new AlertFinding.Reason("opened-on", day)));
         if (!openedIn.isEmpty()) {

@@ -5,7 +5,7 @@ import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRecorder;
 import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.geo.AreaHierarchy;
-import com.jitrace.app.goods.custody.AttemptRefused;
+import com.jitrace.app.goods.custody.AttemptRefusedEvent;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.event.DomainEventListener;
@@ -68,12 +68,12 @@ class RefusedAttemptAlertListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(AttemptRefused.TYPE);
+        return Set.of(AttemptRefusedEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
-        AttemptRefused attempt = event.as(AttemptRefused.class);
+        AttemptRefusedEvent attempt = event.as(AttemptRefusedEvent.class);
         for (Party party : organisationDirectory.parties(organisation, PartyScope.ACTIVE_OR_FORMER)) {
             if (!party.tenant().equals(organisation)) {
                 databases.inTransaction(party.tenant(), () -> {
@@ -90,7 +90,7 @@ class RefusedAttemptAlertListener implements DomainEventListener {
     }
 
     /** A brand learns only of its own goods, also when the partner works for several. */
-    private ItemSet ownGoods(AttemptRefused attempt) {
+    private ItemSet ownGoods(AttemptRefusedEvent attempt) {
         Stream<ItemSet.Stretch> loose = attempt.items().stream()
                 .map(some -> new ItemSet.Stretch(some.batch(), new ItemStateRun.Span(some.first(), some.last())));
         Stream<ItemSet.Stretch> packed = attempt.units().stream()
@@ -102,7 +102,7 @@ class RefusedAttemptAlertListener implements DomainEventListener {
                 .toList());
     }
 
-    private void store(String party, AttemptRefused attempt, ItemSet.Stretch some, long at) {
+    private void store(String party, AttemptRefusedEvent attempt, ItemSet.Stretch some, long at) {
         int first = some.span().first();
         int last = some.span().last();
         for (ItemStateRun run : ItemStateRun.within(readModelQueries.runs(some.ref(), first, last), first, last)) {

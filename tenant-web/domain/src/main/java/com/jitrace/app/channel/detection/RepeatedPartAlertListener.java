@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.supply.receiving.PartCameTwice;
+import com.jitrace.app.supply.receiving.PartCameTwiceEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -37,12 +37,12 @@ class RepeatedPartAlertListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(PartCameTwice.TYPE);
+        return Set.of(PartCameTwiceEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
-        PartCameTwice part = event.as(PartCameTwice.class);
+        PartCameTwiceEvent part = event.as(PartCameTwiceEvent.class);
         databases.inTransaction(brand, () -> {
             return alertRecorder.raise(new AlertFinding(
                     AlertKind.PART_TWICE,

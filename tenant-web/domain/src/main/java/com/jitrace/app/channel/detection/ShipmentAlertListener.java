@@ -4,9 +4,9 @@ import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRecorder;
 import com.jitrace.app.channel.alert.AlertStrength;
-import com.jitrace.app.goods.arrival.DeliveriesConfirmed;
-import com.jitrace.app.goods.delivery.DeliveryReportChanged;
-import com.jitrace.app.goods.delivery.DeliveryReportReceived;
+import com.jitrace.app.goods.arrival.DeliveriesConfirmedEvent;
+import com.jitrace.app.goods.delivery.DeliveryReportChangedEvent;
+import com.jitrace.app.goods.delivery.DeliveryReportReceivedEvent;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -51,7 +51,7 @@ public class ShipmentAlertListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(DeliveryReportReceived.TYPE, DeliveryReportChanged.TYPE, DeliveriesConfirmed.TYPE);
+        return Set.of(DeliveryReportReceivedEvent.TYPE, DeliveryReportChangedEvent.TYPE, DeliveriesConfirmedEvent.TYPE);
     }
 
     @Override

@@ -6,8 +6,8 @@ import com.jitrace.app.channel.alert.AlertRecorder;
 import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.consumer.scananalysis.AlertThresholdRepository;
 import com.jitrace.app.consumer.scananalysis.CheckConcern;
-import com.jitrace.app.consumer.scananalysis.GoodsSighted;
-import com.jitrace.app.consumer.scananalysis.SightingConfirmed;
+import com.jitrace.app.consumer.scananalysis.GoodsSightedEvent;
+import com.jitrace.app.consumer.scananalysis.SightingConfirmedEvent;
 import com.jitrace.app.consumer.scananalysis.SightingRepository;
 import com.jitrace.app.goods.arrival.DeliveryStateQueries;
 import com.jitrace.app.organisation.event.DomainEventListener;
@@ -61,14 +61,14 @@ class SightingAlertListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(GoodsSighted.TYPE, GoodsSighted.OF_SOLD_TYPE, SightingConfirmed.TYPE);
+        return Set.of(GoodsSightedEvent.TYPE, GoodsSightedEvent.OF_SOLD_TYPE, SightingConfirmedEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
-        GoodsSighted sighted = event.type().equals(SightingConfirmed.TYPE)
-                ? event.as(SightingConfirmed.class).sighting()
-                : event.as(GoodsSighted.class);
+        GoodsSightedEvent sighted = event.type().equals(SightingConfirmedEvent.TYPE)
+                ? event.as(SightingConfirmedEvent.class).sighting()
+                : event.as(GoodsSightedEvent.class);
         return databases.inTransaction(organisation, () -> {
             // first, so that the items of this alert do not count as scattered too
             if (sighted.concern().equals(CheckConcern.OUTSIDE.name())) {
@@ -84,7 +84,7 @@ class SightingAlertListener implements DomainEventListener {
         });
     }
 
-    private Stream<AlertFinding> findings(GoodsSighted sighted, long now) {
+    private Stream<AlertFinding> findings(GoodsSightedEvent sighted, long now) {
         CheckConcern concern = CheckConcern.valueOf(sighted.concern());
         SightingRepository.PartnerLot lot = SightingRepository.PartnerLot.of(sighted);
         SightingRepository ofLot = alertDetectionQueries.sightingsOf(lot).with(concern);
@@ -137,7 +137,7 @@ class SightingAlertListener implements DomainEventListener {
 
     private static AlertFinding ofBatch(
             AlertKind kind,
-            GoodsSighted sighted,
+            GoodsSightedEvent sighted,
             SightingRepository sightings,
             AlertFinding.Extent extent,
             boolean weak) {

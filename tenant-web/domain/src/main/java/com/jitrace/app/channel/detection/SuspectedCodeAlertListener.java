@@ -6,7 +6,7 @@ import com.jitrace.app.channel.alert.AlertRecorder;
 import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
-import com.jitrace.app.consumer.scananalysis.CodeSuspected;
+import com.jitrace.app.consumer.scananalysis.CodeSuspectedEvent;
 import com.jitrace.app.consumer.scananalysis.ScoreCause;
 import com.jitrace.app.consumer.scananalysis.SuspicionLevel;
 import com.jitrace.app.consumer.scananalysis.SuspicionScore;
@@ -69,12 +69,12 @@ class SuspectedCodeAlertListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(CodeSuspected.TYPE);
+        return Set.of(CodeSuspectedEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
-        CodeSuspected code = event.as(CodeSuspected.class);
+        CodeSuspectedEvent code = event.as(CodeSuspectedEvent.class);
         databases.inTransaction(
                 organisation,
                 () -> finding(code.batch(), code.item(), event.happenedAt())

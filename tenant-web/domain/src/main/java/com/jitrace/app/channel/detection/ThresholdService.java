@@ -4,7 +4,7 @@ import com.jitrace.app.consumer.scananalysis.AlertThresholdRepository;
 import com.jitrace.app.consumer.scananalysis.AlertThresholds;
 import com.jitrace.app.consumer.scananalysis.DiversionDestinationQueries;
 import com.jitrace.app.consumer.scananalysis.ScoreReplayQueries;
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -23,7 +23,7 @@ import java.util.Locale;
 public class ThresholdService {
     private static final int DRY_RUNS_AT_ONCE_MAX = 2;
     private static final long WAIT_MILLIS_MAX = 10_000;
-    private static final WorkSlots SLOTS = new WorkSlots("dry runs", DRY_RUNS_AT_ONCE_MAX, WAIT_MILLIS_MAX);
+    private static final MemoryWorkSlots SLOTS = new MemoryWorkSlots("dry runs", DRY_RUNS_AT_ONCE_MAX, WAIT_MILLIS_MAX);
 
     private final UnitOfWork unitOfWork;
     private final SecurityLog log;

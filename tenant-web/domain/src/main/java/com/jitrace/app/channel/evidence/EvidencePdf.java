@@ -2,7 +2,7 @@ package com.jitrace.app.channel.evidence;
 
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertWording;
-import com.jitrace.app.channel.casefacts.CaseItemLine;
+import com.jitrace.app.channel.casefacts.CaseItemGroup;
 import com.jitrace.app.channel.casefacts.CaseItems;
 import com.jitrace.app.channel.casework.CaseFile;
 import com.jitrace.app.channel.casework.CaseStepKind;
@@ -80,7 +80,7 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
             return;
         }
         items.shipments().stream().limit(SHIPMENTS_MAX).forEach(shipped -> paper.point("•", shipped.in(text, unit)));
-        List<CaseItemLine> lines = items.lines().stream().limit(LINES_MAX).toList();
+        List<CaseItemGroup> lines = items.lines().stream().limit(LINES_MAX).toList();
         boolean units = items.hasUnits();
         paper.table(
                 units ? List.of(22, 22, 22, 12, 22) : List.of(40, 20, 40),
@@ -91,11 +91,11 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
             paper.note(text.sayCounting(
                     unit,
                     "evidence.items-cut",
-                    lines.stream().mapToInt(CaseItemLine::count).sum()));
+                    lines.stream().mapToInt(CaseItemGroup::count).sum()));
         }
     }
 
-    private List<String> cells(CaseItemLine line, boolean units) {
+    private List<String> cells(CaseItemGroup line, boolean units) {
         String items = line.items().in(text)
                 + (line.holder().isEmpty() ? "" : " · " + text.say("case.held-by", line.holder()));
         return units

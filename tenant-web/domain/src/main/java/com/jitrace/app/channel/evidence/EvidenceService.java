@@ -6,7 +6,7 @@ import com.jitrace.app.channel.casework.CaseViewService;
 import com.jitrace.app.consumer.report.ProblemReportRepository;
 import com.jitrace.app.consumer.report.ReportWithAttachments;
 import com.jitrace.app.limit.NoFreeSlotException;
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -33,7 +33,7 @@ public class EvidenceService {
 
     private static final int AT_ONCE_MAX = 2;
     private static final long WAIT_MILLIS_MAX = 5_000;
-    private static final WorkSlots SLOTS = new WorkSlots("case PDFs", AT_ONCE_MAX, WAIT_MILLIS_MAX);
+    private static final MemoryWorkSlots SLOTS = new MemoryWorkSlots("case PDFs", AT_ONCE_MAX, WAIT_MILLIS_MAX);
 
     private final CaseViewService caseViewService;
     private final ItemProofFileWriter itemProofFileWriter;

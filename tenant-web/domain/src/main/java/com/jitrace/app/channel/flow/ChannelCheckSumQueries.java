@@ -119,22 +119,22 @@ public record ChannelCheckSumQueries(
                 .toList();
     }
 
-    List<GoodsFlow> flows() {
+    List<RegionalGoodsFlow> flows() {
         return flows(outside(ChannelSumKind.FLOW, BY_REGION, "CONCAT(origin, ' ', place)"));
     }
 
-    List<GoodsFlow> cityFlows() {
+    List<RegionalGoodsFlow> cityFlows() {
         return flows(outside(
                 ChannelSumKind.AREA_FLOW,
                 BY_CITY,
                 "CONCAT(" + SightingRepository.ORIGIN_AREA + ", ' ', " + SightingRepository.AREA + ")"));
     }
 
-    private static List<GoodsFlow> flows(Map<String, OutOfTerritoryItems> byEnds) {
+    private static List<RegionalGoodsFlow> flows(Map<String, OutOfTerritoryItems> byEnds) {
         return mostFirst(byEnds)
                 .map(sum -> {
                     String[] ends = sum.getKey().split(" ", -1);
-                    return new GoodsFlow(ends[0], ends[1], sum.getValue());
+                    return new RegionalGoodsFlow(ends[0], ends[1], sum.getValue());
                 })
                 .toList();
     }

@@ -57,12 +57,12 @@ public class ChannelViewService {
     }
 
     /** Like {@link #flows}, with a city at each end where it is known. */
-    public List<GoodsFlow> cityFlows(ChannelFilter filter) {
+    public List<RegionalGoodsFlow> cityFlows(ChannelFilter filter) {
         return read(filter, ChannelCheckSumQueries::cityFlows);
     }
 
     /** Between regions, the flow with the most items first. */
-    public List<GoodsFlow> flows(ChannelFilter filter) {
+    public List<RegionalGoodsFlow> flows(ChannelFilter filter) {
         return read(filter, ChannelCheckSumQueries::flows);
     }
 

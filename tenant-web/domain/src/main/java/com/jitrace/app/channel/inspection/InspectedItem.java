@@ -1,6 +1,6 @@
 package com.jitrace.app.channel.inspection;
 
-import com.jitrace.app.channel.casefacts.CaseItemLine;
+import com.jitrace.app.channel.casefacts.CaseItemGroup;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictState;
@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param line its holder and shipment
  */
 public record InspectedItem(
-        String scanned, Sign sign, String product, Optional<CheckedItem> item, Optional<CaseItemLine> line) {
+        String scanned, Sign sign, String product, Optional<CheckedItem> item, Optional<CaseItemGroup> line) {
     /** The gravest thing that is known. The REST API uses the names; the key of the text is {@code visit.sign.<name>}. */
     public enum Sign {
         FITS,
@@ -69,7 +69,7 @@ public record InspectedItem(
 
     /** To whom it was shipped and when, or "" for a code that is not the brand's. */
     public String shipment(Texts text) {
-        return line.map(known -> known.shipment().equals(CaseItemLine.Shipment.NONE)
+        return line.map(known -> known.shipment().equals(CaseItemGroup.Shipment.NONE)
                         ? text.say("visit.not-shipped")
                         : text.say(
                                 "visit.shipped",

@@ -5,7 +5,7 @@ import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRecorder;
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.alert.AlertStrength;
-import com.jitrace.app.channel.casefacts.CaseItemLine;
+import com.jitrace.app.channel.casefacts.CaseItemGroup;
 import com.jitrace.app.channel.casefacts.SellerVisitItemQueries;
 import com.jitrace.app.channel.casework.CaseLogRepository;
 import com.jitrace.app.channel.casework.CaseStepKind;
@@ -82,7 +82,7 @@ public class SellerInspectionService {
         return codeLookup
                 .read(unitOfWork.user().organisation(), scanned)
                 .filter(code -> isIssued(code, HiddenCodeLink.read(scanned)))
-                .map(code -> known(scanned, verdictService.look(code.value()), SellerVisit.area(place, city)))
+                .map(code -> known(scanned, verdictService.look(code.value()), SellerInspection.area(place, city)))
                 .orElseGet(() -> new InspectedItem(
                         HiddenCodeLink.withoutHiddenCode(scanned),
                         CodeLookup.isHiddenCodeAlone(scanned)
@@ -116,7 +116,7 @@ public class SellerInspectionService {
     }
 
     /** Opens a case, and gives it to the signed-in person. */
-    public Outcome record(SellerVisit visit) {
+    public Outcome record(SellerInspection visit) {
         Optional<String> fault = visit.fault();
         if (fault.isPresent()) {
             return new NotOpened(fault.get());
@@ -125,7 +125,7 @@ public class SellerInspectionService {
         Map<Object, InspectedItem> shelf = new LinkedHashMap<>();
         for (String code : visit.codes()) {
             InspectedItem one = lookUp(code, visit.place(), visit.city());
-            shelf.putIfAbsent(one.line().<Object>map(CaseItemLine::items).orElse(code), one);
+            shelf.putIfAbsent(one.line().<Object>map(CaseItemGroup::items).orElse(code), one);
         }
         AlertFinding finding = finding(visit, List.copyOf(shelf.values()));
         return new Opened(unitOfWork.inTransaction(() -> {
@@ -149,7 +149,7 @@ public class SellerInspectionService {
     }
 
     /** It names the partner that had the most of the suspect items, or else of all. */
-    private AlertFinding finding(SellerVisit visit, List<InspectedItem> shelf) {
+    private AlertFinding finding(SellerInspection visit, List<InspectedItem> shelf) {
         boolean suspect = shelf.stream().anyMatch(InspectedItem::isSuspect);
         String partner = items(shelf.stream().filter(one -> one.isSuspect() == suspect)).stream()
                 .map(CheckedItem::way)
@@ -176,7 +176,7 @@ public class SellerInspectionService {
                 reasons(visit, shelf));
     }
 
-    private List<AlertFinding.Reason> reasons(SellerVisit visit, List<InspectedItem> shelf) {
+    private List<AlertFinding.Reason> reasons(SellerInspection visit, List<InspectedItem> shelf) {
         // a known city is named as the alert's place, in the reader's language
         String city = AdministrativeDivisions.known(visit.area()) ? "" : visit.city();
         List<AlertFinding.Reason> reasons = new ArrayList<>(List.of(

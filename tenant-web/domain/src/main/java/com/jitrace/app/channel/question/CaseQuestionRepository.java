@@ -1,6 +1,6 @@
 package com.jitrace.app.channel.question;
 
-import com.jitrace.app.channel.casefacts.CaseItemLine;
+import com.jitrace.app.channel.casefacts.CaseItemGroup;
 import com.jitrace.app.channel.casefacts.CheckPlace;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.ItemNumberRange;
@@ -27,8 +27,8 @@ class CaseQuestionRepository {
         this.session = session;
     }
 
-    void add(BrandQuestion question, long alert, String askedBy) {
-        BrandQuestion.AskedGoods goods = question.goods();
+    void add(PartnerCaseQuestion question, long alert, String askedBy) {
+        PartnerCaseQuestion.AskedGoods goods = question.goods();
         Sql.of(
                         "INSERT INTO case_question (id, alert_id, asked_by, party, brand_name, product_name, lot, items, words, asked_at) VALUES (?)",
                         List.of(
@@ -43,7 +43,7 @@ class CaseQuestionRepository {
                                 question.words(),
                                 question.askedAt()))
                 .execute(session);
-        for (CaseItemLine line : goods.lines()) {
+        for (CaseItemGroup line : goods.lines()) {
             Sql.of(
                             "INSERT INTO case_question_item (question_id, ref, first_index, last_index, case_number, pallet_number, shipped_at, places, areas) VALUES (?)"
                                     + " ON DUPLICATE KEY UPDATE ref = ref",
@@ -61,20 +61,20 @@ class CaseQuestionRepository {
         }
     }
 
-    Optional<BrandQuestion> find(String id) {
+    Optional<PartnerCaseQuestion> find(String id) {
         return where(Sql.of("id = ?", id)).stream().findFirst();
     }
 
     /** @param condition with order and limit */
-    private List<BrandQuestion> where(Sql condition) {
+    private List<PartnerCaseQuestion> where(Sql condition) {
         return Sql.of("SELECT * FROM case_question WHERE ?", condition)
                 .list(
                         session,
-                        row -> new BrandQuestion(
+                        row -> new PartnerCaseQuestion(
                                 row.getString("id"),
                                 row.getString("party"),
                                 row.getString("brand_name"),
-                                new BrandQuestion.AskedGoods(
+                                new PartnerCaseQuestion.AskedGoods(
                                         row.getString("product_name"),
                                         row.getString("lot"),
                                         row.getInt("items"),
@@ -97,23 +97,23 @@ class CaseQuestionRepository {
         return open;
     }
 
-    private List<CaseItemLine> lines(String id) {
+    private List<CaseItemGroup> lines(String id) {
         return Sql.of(
                         "SELECT ref, first_index, last_index, case_number, pallet_number, shipped_at, IF(areas = '', places, areas) AS finest_places FROM case_question_item WHERE question_id = ? ORDER BY ref, first_index",
                         id)
                 .list(
                         session,
-                        row -> new CaseItemLine(
+                        row -> new CaseItemGroup(
                                 new ItemNumberRange(
                                         row.getString("ref"), row.getInt("first_index"), row.getInt("last_index")),
                                 row.getString("case_number"),
                                 row.getString("pallet_number"),
-                                new CaseItemLine.Shipment(row.getLong("shipped_at"), "", "", ""),
+                                new CaseItemGroup.Shipment(row.getLong("shipped_at"), "", "", ""),
                                 CheckPlace.read(row.getString("finest_places")),
                                 ""));
     }
 
-    List<BrandQuestion> received(int rowsMax, int offset) {
+    List<PartnerCaseQuestion> received(int rowsMax, int offset) {
         return where(Sql.of(
                 "alert_id = ? ORDER BY answered_at > 0, asked_at DESC, id LIMIT ? OFFSET ?",
                 RECEIVED,
@@ -128,7 +128,7 @@ class CaseQuestionRepository {
                 .sums(session);
     }
 
-    Optional<BrandQuestion> findReceived(String id) {
+    Optional<PartnerCaseQuestion> findReceived(String id) {
         return where(Sql.of("id = ? AND alert_id = ?", Sql.ascii(id), RECEIVED)).stream()
                 .findFirst();
     }

@@ -4,7 +4,7 @@ import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.casefacts.CaseFactQueries;
-import com.jitrace.app.channel.casefacts.CaseItemLine;
+import com.jitrace.app.channel.casefacts.CaseItemGroup;
 import com.jitrace.app.channel.casefacts.CaseItems;
 import com.jitrace.app.channel.casework.CaseLogRepository;
 import com.jitrace.app.channel.casework.CaseStepKind;
@@ -83,11 +83,11 @@ public class PartnerQuestionService {
             } else if (caseQuestionRepository.hasUnanswered(id)) {
                 return CaseStepResult.QUESTION_PENDING;
             }
-            BrandQuestion question = new BrandQuestion(
+            PartnerCaseQuestion question = new PartnerCaseQuestion(
                     unitOfWork.newId(),
                     party,
                     who.organisationName(),
-                    withItems ? goods(alert) : BrandQuestion.AskedGoods.NONE,
+                    withItems ? goods(alert) : PartnerCaseQuestion.AskedGoods.NONE,
                     words.strip(),
                     unitOfWork.now(),
                     "",
@@ -98,7 +98,7 @@ public class PartnerQuestionService {
                     id,
                     new CaseTimelineEntry(
                             CaseStepKind.ASKED, who.displayName(), partnerName(alert), words, question.askedAt()));
-            eventPublisher.publish(new PartnerAsked(question.id(), id));
+            eventPublisher.publish(new PartnerAskedEvent(question.id(), id));
             return CaseStepResult.DONE;
         }));
     }
@@ -122,20 +122,20 @@ public class PartnerQuestionService {
     }
 
     /** Names no sender or holder. Units and shipments of items that the partner only scanned would tell it of another's deliveries. */
-    private BrandQuestion.AskedGoods goods(Alert alert) {
+    private PartnerCaseQuestion.AskedGoods goods(Alert alert) {
         CaseItems items = caseFactQueriesFactory.create(alert, unitOfWork.now()).items();
         boolean scanned = Set.of(AlertKind.REFUSED_ATTEMPT, AlertKind.FOREIGN_RETURN)
                 .contains(alert.finding().kind());
-        List<CaseItemLine> lines = items.lines().stream()
+        List<CaseItemGroup> lines = items.lines().stream()
                 .filter(line -> scanned || line.holder().isEmpty())
                 .map(line -> scanned
-                        ? new CaseItemLine(line.items(), "", "", CaseItemLine.Shipment.NONE, line.places(), "")
+                        ? new CaseItemGroup(line.items(), "", "", CaseItemGroup.Shipment.NONE, line.places(), "")
                         : line)
                 .toList();
-        return new BrandQuestion.AskedGoods(
+        return new PartnerCaseQuestion.AskedGoods(
                 alert.productName(),
                 alert.finding().goods().lot(),
-                lines.stream().mapToInt(CaseItemLine::count).sum(),
+                lines.stream().mapToInt(CaseItemGroup::count).sum(),
                 lines.stream().limit(LINES_MAX).toList());
     }
 }

@@ -31,7 +31,7 @@ public class QuestionAnswerService {
     }
 
     /** The open ones, then the answered ones, each newest first; after the first {@code offset}. */
-    public List<BrandQuestion> all(int offset) {
+    public List<PartnerCaseQuestion> all(int offset) {
         return unitOfWork.inTransaction(() -> caseQuestionRepository.received(ROWS_MAX, offset));
     }
 
@@ -43,7 +43,7 @@ public class QuestionAnswerService {
     /** A question is answered once. */
     public CaseStepResult answer(String id, String words) {
         return unitOfWork.inTransaction(() -> {
-            Optional<BrandQuestion> question = caseQuestionRepository.findReceived(id);
+            Optional<PartnerCaseQuestion> question = caseQuestionRepository.findReceived(id);
             if (question.isEmpty()) {
                 return CaseStepResult.NOT_FOUND;
             } else if (!CaseTimelineEntry.areWords(words)) {
@@ -51,7 +51,7 @@ public class QuestionAnswerService {
             } else if (!caseQuestionRepository.answer(id, words.strip(), unitOfWork.now())) {
                 return CaseStepResult.ALREADY_ANSWERED;
             }
-            eventPublisher.publish(new BrandAnswered(question.get().id()));
+            eventPublisher.publish(new BrandAnsweredEvent(question.get().id()));
             return CaseStepResult.DONE;
         });
     }

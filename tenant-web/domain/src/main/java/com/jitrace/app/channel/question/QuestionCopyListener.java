@@ -49,16 +49,16 @@ class QuestionCopyListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(PartnerAsked.TYPE, BrandAnswered.TYPE);
+        return Set.of(PartnerAskedEvent.TYPE, BrandAnsweredEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
-        boolean asked = event.type().equals(PartnerAsked.TYPE);
+        boolean asked = event.type().equals(PartnerAskedEvent.TYPE);
         String id = asked
-                ? event.as(PartnerAsked.class).question()
-                : event.as(BrandAnswered.class).question();
-        BrandQuestion question = databases
+                ? event.as(PartnerAskedEvent.class).question()
+                : event.as(BrandAnsweredEvent.class).question();
+        PartnerCaseQuestion question = databases
                 .inTransaction(organisation, () -> caseQuestionRepository.find(id))
                 .orElseThrow();
         Optional<OrganisationId> other = organisationDirectory
@@ -74,7 +74,7 @@ class QuestionCopyListener implements DomainEventListener {
         return Result.DONE;
     }
 
-    private void deliver(OrganisationId partner, BrandQuestion question, StoredEvent event) {
+    private void deliver(OrganisationId partner, PartnerCaseQuestion question, StoredEvent event) {
         databases.inTransaction(partner, () -> {
             if (caseQuestionRepository.find(question.id()).isEmpty()) {
                 caseQuestionRepository.add(question, CaseQuestionRepository.RECEIVED, "");
@@ -88,7 +88,7 @@ class QuestionCopyListener implements DomainEventListener {
                 new NewNotification("case.asked", question.brand(), "/console/questions.xhtml"));
     }
 
-    private void bringBack(OrganisationId brand, BrandQuestion question, StoredEvent event) {
+    private void bringBack(OrganisationId brand, PartnerCaseQuestion question, StoredEvent event) {
         databases
                 .inTransaction(brand, () -> {
                     List<CaseQuestionRepository.Asker> askers =

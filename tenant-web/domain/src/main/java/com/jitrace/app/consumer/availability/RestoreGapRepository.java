@@ -18,7 +18,7 @@ public class RestoreGapRepository {
         this.session = session;
     }
 
-    public void store(RestoreGap gap) {
+    public void store(RestoreDataGap gap) {
         Sql.of(
                         "REPLACE INTO restore_gap (backup_at, restored_at, loses_entries, incomplete) VALUES (?)",
                         List.of(
@@ -29,12 +29,12 @@ public class RestoreGapRepository {
                 .execute(session);
     }
 
-    List<RestoreGap> newestFirst() {
+    List<RestoreDataGap> newestFirst() {
         return Sql.of(
                         "SELECT backup_at, restored_at, loses_entries, incomplete FROM restore_gap ORDER BY restored_at DESC")
                 .list(
                         session,
-                        row -> new RestoreGap(
+                        row -> new RestoreDataGap(
                                 row.getLong("backup_at"),
                                 row.getLong("restored_at"),
                                 row.getBoolean("loses_entries"),

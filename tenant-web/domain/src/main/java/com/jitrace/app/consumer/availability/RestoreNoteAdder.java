@@ -21,7 +21,7 @@ class RestoreNoteAdder {
     private static final Set<VerdictState> MAY_REASSURE =
             Set.of(VerdictState.MATCH, VerdictState.OPEN, VerdictState.SOLD, VerdictState.MISMATCH);
 
-    private volatile List<RestoreGap> gaps = List.of();
+    private volatile List<RestoreDataGap> gaps = List.of();
 
     private final Databases databases;
     private final RestoreReviews reviews;
@@ -48,8 +48,8 @@ class RestoreNoteAdder {
     }
 
     /** Throws if the brand's database fails. */
-    Verdict addTo(Optional<String> gtin, Verdict verdict, Predicate<RestoreGap> told) {
-        List<RestoreGap> chosen = gaps.stream()
+    Verdict addTo(Optional<String> gtin, Verdict verdict, Predicate<RestoreDataGap> told) {
+        List<RestoreDataGap> chosen = gaps.stream()
                 .filter(told)
                 .filter(gap -> verdict.item().map(item -> concerns(gap, item)).orElse(true))
                 .toList();
@@ -69,17 +69,17 @@ class RestoreNoteAdder {
                 .orElse(noted);
     }
 
-    private boolean concerns(RestoreGap gap, IssuedItem item) {
+    private boolean concerns(RestoreDataGap gap, IssuedItem item) {
         return gap.incomplete().contains(item.productId()) || !codeLookup.isOrderedAfter(item, gap.restoredAt());
     }
 
     /** Marks of stolen goods and copied codes are not on the chain, so only the brand knows which items had one. */
-    private boolean isUnreviewed(RestoreGap gap, IssuedItem item) {
+    private boolean isUnreviewed(RestoreDataGap gap, IssuedItem item) {
         return databases.readOnly(item.brand(), () -> reviews.isOpen(gap));
     }
 
     /** Its expiry is then unknown, and a recall by the lot's name misses it. */
-    private boolean hasLostLot(RestoreGap gap, Verdict verdict, IssuedItem item) {
+    private boolean hasLostLot(RestoreDataGap gap, Verdict verdict, IssuedItem item) {
         return verdict.standing().lot().isEmpty()
                 && gap.hasStepOf(verdict)
                 && ChainStateItem.read(chain, item.ref(), Optional.of(item.index()))

@@ -3,5 +3,5 @@ package com.jitrace.app.consumer.availability;
 /** The checklists in which organisations enter again what a restore has lost. */
 public interface RestoreReviews {
     /** Whether the organisation of this database still has to finish its checklist. */
-    boolean isOpen(RestoreGap gap);
+    boolean isOpen(RestoreDataGap gap);
 }

@@ -14,10 +14,10 @@ class CampaignNotifications {
     @Produces
     DomainEventListener notifier(NotificationCreator notificationCreator) {
         return new Notifier("campaign-notifications", notificationCreator)
-                .on(VouchersUsedUp.TYPE, VouchersUsedUp.class, CampaignNotifications::message);
+                .on(VouchersUsedUpEvent.TYPE, VouchersUsedUpEvent.class, CampaignNotifications::message);
     }
 
-    private static Notifier.Message message(VouchersUsedUp usedUp) {
+    private static Notifier.Message message(VouchersUsedUpEvent usedUp) {
         return NotificationRecipients.roles(Role.BRAND_ADMIN)
                 .get("vouchers-used-up", usedUp.title(), "/console/aftersales.xhtml?id=" + usedUp.campaign());
     }

@@ -6,7 +6,7 @@ import com.jitrace.app.consumer.ownership.OwnerRefusal;
 import com.jitrace.app.consumer.ownership.OwnerRequest;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.goods.catalogue.ProductData;
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
@@ -27,7 +27,7 @@ public class OwnerCertificateService {
     static final int REMEMBERED_FILES_MAX = 100;
 
     private static final long WAIT_MILLIS_MAX = 10_000;
-    private static final WorkSlots SLOTS = new WorkSlots("certificates", 1, WAIT_MILLIS_MAX);
+    private static final MemoryWorkSlots SLOTS = new MemoryWorkSlots("certificates", 1, WAIT_MILLIS_MAX);
 
     /** The forms that an owner can ask for, with their media types. */
     public static final Map<String, String> FORMS =

@@ -14,10 +14,10 @@ class DisputeNotifications {
     @Produces
     DomainEventListener notifier(NotificationCreator notificationCreator) {
         return new Notifier("dispute-notifications", notificationCreator)
-                .on(DisputeOpened.TYPE, DisputeOpened.class, DisputeNotifications::message);
+                .on(DisputeOpenedEvent.TYPE, DisputeOpenedEvent.class, DisputeNotifications::message);
     }
 
-    private static Notifier.Message message(DisputeOpened opened) {
+    private static Notifier.Message message(DisputeOpenedEvent opened) {
         return NotificationRecipients.roles(Role.BRAND_ADMIN)
                 .get("dispute-opened", opened.batch() + "/" + opened.item(), "/console/disputes.xhtml");
     }

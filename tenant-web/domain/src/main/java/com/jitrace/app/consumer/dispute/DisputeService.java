@@ -71,7 +71,7 @@ public class DisputeService {
         String id = idGenerator.next();
         openCase(id, item, key, words);
         eventPublisher.publish(
-                new DisputeOpened(id, item.issued().ref(), item.issued().index()));
+                new DisputeOpenedEvent(id, item.issued().ref(), item.issued().index()));
         return OwnerRequestResult.of(DisputeCase.Outcome.OPEN);
     }
 

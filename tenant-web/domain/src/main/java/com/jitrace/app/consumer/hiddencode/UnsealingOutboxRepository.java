@@ -1,9 +1,9 @@
 package com.jitrace.app.consumer.hiddencode;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
-import com.jitrace.app.consumer.unsealing.Unsealing;
+import com.jitrace.app.consumer.unsealing.ItemUnsealing;
 import com.jitrace.app.consumer.unsealing.UnsealingObservation;
-import com.jitrace.app.consumer.verification.CityText;
+import com.jitrace.app.consumer.verification.RecordedCityName;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.sync.document.CommitmentFactory;
@@ -28,12 +28,12 @@ class UnsealingOutboxRepository {
         this.commitmentFactory = commitmentFactory;
     }
 
-    void addOpened(OwnableItem item, Unsealing unsealing) {
+    void addOpened(OwnableItem item, ItemUnsealing unsealing) {
         String region = AreaHierarchy.region(unsealing.area());
         Details details = Details.none();
         if (Regions.known(region)) {
             String commitment = commitmentFactory.createCommitment(CanonicalJson.EMPTY
-                    .with("city", CityText.of(unsealing.area()))
+                    .with("city", RecordedCityName.of(unsealing.area()))
                     .with("day", unsealing.openedOn()));
             details = details.withPlace(new Place(AreaHierarchy.country(region), region, Optional.of(commitment)));
         }

@@ -4,10 +4,10 @@ import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.scananalysis.CheckCountWorker;
 import com.jitrace.app.consumer.scananalysis.ItemExpectedLocation;
 import com.jitrace.app.consumer.scananalysis.PageVisit;
-import com.jitrace.app.consumer.unsealing.ItemOpened;
-import com.jitrace.app.consumer.unsealing.Unsealing;
+import com.jitrace.app.consumer.unsealing.ItemOpenedEvent;
+import com.jitrace.app.consumer.unsealing.ItemUnsealing;
 import com.jitrace.app.consumer.unsealing.UnsealingRepository;
-import com.jitrace.app.consumer.unsealing.UnsealingWithdrawn;
+import com.jitrace.app.consumer.unsealing.UnsealingWithdrawnEvent;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.CheckLocation;
@@ -55,11 +55,11 @@ class UnsealingService {
             String area = AdministrativeDivisions.city(location.area());
             String day = TimeZones.day(item.now(), location.isEmpty() ? way.lastRegion() : location.region())
                     .toString();
-            Unsealing first = new Unsealing(
+            ItemUnsealing first = new ItemUnsealing(
                     item.now(),
                     day,
                     area,
-                    Unsealing.hashOf(visit.browserSecret(), item.verdict().code()));
+                    ItemUnsealing.hashOf(visit.browserSecret(), item.verdict().code()));
             if (databases.inTransaction(
                     item.issued().brand(), () -> add(item, first, way.withPartner() ? way.holder() : ""))) {
                 checkCountWorker.count(item.checked(), visit, location);
@@ -67,12 +67,12 @@ class UnsealingService {
         }
     }
 
-    private boolean add(OwnableItem item, Unsealing first, String partner) {
+    private boolean add(OwnableItem item, ItemUnsealing first, String partner) {
         IssuedItem issued = item.issued();
         boolean added = unsealings.addFirst(issued.ref(), issued.index(), first, partner);
         if (added) {
             unsealingOutboxRepository.addOpened(item, first);
-            eventPublisher.publish(new ItemOpened(
+            eventPublisher.publish(new ItemOpenedEvent(
                     issued.ref(),
                     issued.index(),
                     issued.productId(),
@@ -95,7 +95,7 @@ class UnsealingService {
         databases.inTransaction(issued.brand(), () -> {
             unsealings.withdraw(issued.ref(), issued.index());
             unsealingOutboxRepository.addWithdrawn(item);
-            eventPublisher.publish(new UnsealingWithdrawn(issued.ref(), issued.index(), account, item.now()));
+            eventPublisher.publish(new UnsealingWithdrawnEvent(issued.ref(), issued.index(), account, item.now()));
             return true;
         });
     }

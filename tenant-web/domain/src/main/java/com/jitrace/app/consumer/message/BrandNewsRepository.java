@@ -19,14 +19,14 @@ class BrandNewsRepository {
         this.session = session;
     }
 
-    List<BrandNews> newest(Sql condition) {
+    List<OwnerNewsletter> newest(Sql condition) {
         return Sql.of(
                         "SELECT id, title, words, recipients, sent_at FROM brand_news WHERE ? ORDER BY sent_at DESC LIMIT ?",
                         condition,
                         LISTED_MAX)
                 .list(
                         session,
-                        row -> new BrandNews(
+                        row -> new OwnerNewsletter(
                                 row.getString("id"),
                                 row.getString("title"),
                                 row.getString("words"),
@@ -34,11 +34,11 @@ class BrandNewsRepository {
                                 row.getLong("sent_at")));
     }
 
-    Optional<BrandNews> find(String id) {
+    Optional<OwnerNewsletter> find(String id) {
         return newest(Sql.of("id = ?", id)).stream().findFirst();
     }
 
-    List<BrandNews> newest() {
+    List<OwnerNewsletter> newest() {
         return newest(Sql.of("TRUE"));
     }
 

@@ -46,7 +46,7 @@ public class BrandNewsService {
         this.suspensionQueries = suspensionQueries;
     }
 
-    public List<BrandNews> newest() {
+    public List<OwnerNewsletter> newest() {
         return unitOfWork.inTransaction(brandNewsRepository::newest);
     }
 

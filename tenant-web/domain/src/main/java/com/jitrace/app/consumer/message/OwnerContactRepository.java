@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.message;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.organisation.credential.SecretTokens;
-import com.jitrace.app.organisation.tenancy.RestoredLinks;
+import com.jitrace.app.organisation.tenancy.RestoredLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.CertificationQueries;
 import com.jitrace.app.sync.readmodel.OwnerHistoryQueries;
@@ -20,7 +20,7 @@ import org.hibernate.Session;
 
 /** The table of contacts, in the caller's transaction on a brand's database. */
 @Dependent
-class OwnerContactRepository implements RestoredLinks {
+class OwnerContactRepository implements RestoredLinkOwner {
 
     private static final Sql OWNERSHIP_ENDED =
             OwnerHistoryQueries.hasEnded(Sql.of("c.ref"), Sql.of("c.item_index"), Sql.of("c.since_leaf"));

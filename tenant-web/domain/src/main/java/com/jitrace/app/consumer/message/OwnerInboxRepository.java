@@ -27,7 +27,7 @@ class OwnerInboxRepository {
         this.ownerHistoryQueries = ownerHistoryQueries;
     }
 
-    RecallReach reach(RecallCoverage recall) {
+    RecallOwnerCounts reach(RecallCoverage recall) {
         Map<String, Long> outcomes = new HashMap<>();
         Sql.of("""
                 SELECT ref, item_index, CASE WHEN MAX(state = 'PUSHED') THEN 'PUSHED' WHEN MAX(state = 'MAILED') THEN 'MAILED'
@@ -38,7 +38,7 @@ class OwnerInboxRepository {
                         row.getString("outcome"),
                         recall.covers(new ItemName(row.getString("ref"), row.getInt("item_index"))) ? 1L : 0L,
                         Long::sum));
-        return new RecallReach(
+        return new RecallOwnerCounts(
                 ownerHistoryQueries.countOwned(recall.items().keySet(), recall::covers),
                 outcomes.getOrDefault("PUSHED", 0L),
                 outcomes.getOrDefault("MAILED", 0L),
@@ -46,7 +46,7 @@ class OwnerInboxRepository {
                 outcomes.getOrDefault("FAILED", 0L));
     }
 
-    List<BrandNews> newsSentTo(List<OwnerContact> contacts) {
+    List<OwnerNewsletter> newsSentTo(List<OwnerContact> contacts) {
         Sql received = Sql.of(
                 "id IN (SELECT topic FROM owner_message WHERE kind = 'NEWS' AND contact_id IN (?))",
                 contacts.stream().map(OwnerContact::id).toList());

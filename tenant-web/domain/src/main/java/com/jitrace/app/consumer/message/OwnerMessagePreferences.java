@@ -15,4 +15,4 @@ public record OwnerMessagePreferences(
         boolean mailConfirmed,
         boolean mailAvailable,
         boolean news,
-        List<BrandNews> received) {}
+        List<OwnerNewsletter> received) {}

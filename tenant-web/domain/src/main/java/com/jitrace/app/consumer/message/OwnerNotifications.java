@@ -1,14 +1,14 @@
 package com.jitrace.app.consumer.message;
 
-import com.jitrace.app.consumer.ownership.TakerReady;
-import com.jitrace.app.consumer.service.ServiceRecorded;
+import com.jitrace.app.consumer.ownership.TakerReadyEvent;
+import com.jitrace.app.consumer.service.ServiceRecordedEvent;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.recall.RecallCoverage;
 import com.jitrace.app.supply.recall.RecallQueries;
-import com.jitrace.app.sync.projection.EntryCertified;
+import com.jitrace.app.sync.projection.EntryCertifiedEvent;
 import com.jitrace.app.sync.readmodel.OwnerHistoryQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.ItemName;
@@ -26,7 +26,7 @@ class OwnerNotifications implements DomainEventListener {
     private static final String NEW_KEY = ENTRY + "recover-notice";
     private static final String DISPUTE = ENTRY + "dispute";
     private static final Set<String> TYPES = Stream.concat(
-                    Stream.of(RECALL, NEW_KEY, DISPUTE, TakerReady.TYPE, ServiceRecorded.TYPE, OwnersRecordsLost.TYPE),
+                    Stream.of(RECALL, NEW_KEY, DISPUTE, TakerReadyEvent.TYPE, ServiceRecordedEvent.TYPE, OwnersRecordsLostEvent.TYPE),
                     OwnerHistoryQueries.ENDING_ACTS.stream().map(ENTRY::concat))
             .collect(Collectors.toUnmodifiableSet());
 
@@ -69,7 +69,7 @@ class OwnerNotifications implements DomainEventListener {
             // the read model may be in the middle of a rebuild
             if (event.type().startsWith(ENTRY)
                     && readModelQueries.cursor().height()
-                            < event.as(EntryCertified.class).height()) {
+                            < event.as(EntryCertifiedEvent.class).height()) {
                 return Result.TRY_LATER;
             }
             react(event);
@@ -79,29 +79,29 @@ class OwnerNotifications implements DomainEventListener {
 
     private void react(StoredEvent event) {
         switch (event.type()) {
-            case RECALL -> tellOfRecalls(event.as(EntryCertified.class).blockTime());
+            case RECALL -> tellOfRecalls(event.as(EntryCertifiedEvent.class).blockTime());
             case NEW_KEY ->
-                event.as(EntryCertified.class)
+                event.as(EntryCertifiedEvent.class)
                         .ranges()
                         .forEach(item -> tell(MessageTopic.Kind.NEW_KEY, event.key(), item));
             case DISPUTE ->
-                event.as(EntryCertified.class)
+                event.as(EntryCertifiedEvent.class)
                         .ranges()
                         .forEach(item -> tell(MessageTopic.Kind.DISPUTE, event.key(), item));
-            case ServiceRecorded.TYPE ->
+            case ServiceRecordedEvent.TYPE ->
                 tell(
                         MessageTopic.Kind.SERVICE,
                         event.key(),
-                        event.as(ServiceRecorded.class).item());
-            case OwnersRecordsLost.TYPE ->
+                        event.as(ServiceRecordedEvent.class).item());
+            case OwnersRecordsLostEvent.TYPE ->
                 ownerMessageWorker.add(
                         new MessageTopic(MessageTopic.Kind.RESTORE, event.key()), ownerContactRepository.everyone());
-            case TakerReady.TYPE -> {
-                TakerReady ready = event.as(TakerReady.class);
+            case TakerReadyEvent.TYPE -> {
+                TakerReadyEvent ready = event.as(TakerReadyEvent.class);
                 tell(MessageTopic.Kind.TAKER_READY, Long.toString(ready.notAfter()), ready.item());
             }
             default ->
-                event.as(EntryCertified.class)
+                event.as(EntryCertifiedEvent.class)
                         .ranges()
                         .forEach(item -> ownerContactRepository.eraseOfFormerOwners(ItemName.parse(item)));
         }

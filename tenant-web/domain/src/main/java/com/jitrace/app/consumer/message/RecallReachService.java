@@ -24,7 +24,7 @@ public class RecallReachService {
     }
 
     /** Empty unless the recall is in force. */
-    public Optional<RecallReach> count(long recall) {
+    public Optional<RecallOwnerCounts> count(long recall) {
         return unitOfWork.inTransaction(
                 () -> recallQueries.coverageOf(recall).map(coverage -> ownerInboxRepository.reach(coverage)));
     }

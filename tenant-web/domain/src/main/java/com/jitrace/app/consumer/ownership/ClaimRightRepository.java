@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.ownership;
 
-import com.jitrace.app.organisation.tenancy.RestoredLinks;
+import com.jitrace.app.organisation.tenancy.RestoredLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.chain.merkle.Hash;
@@ -11,7 +11,7 @@ import org.hibernate.Session;
 
 /** Who may register an item, where its hidden code alone does not decide. Use it within {@link OwnerActSubmitter#alone}. */
 @Dependent
-public class ClaimRightRepository implements RestoredLinks {
+public class ClaimRightRepository implements RestoredLinkOwner {
     private final Session session;
 
     @Inject

@@ -101,7 +101,7 @@ public class HandoverService {
                     }
                     ownerOfferRepository.setTaker(taker, item.id());
                     if (!offer.isPresent()) {
-                        eventPublisher.publish(new TakerReady(item.id(), offer.notAfter()));
+                        eventPublisher.publish(new TakerReadyEvent(item.id(), offer.notAfter()));
                     }
                     return offer.isPresent()
                             ? transfer(item, offer, offer.sig(), taker)

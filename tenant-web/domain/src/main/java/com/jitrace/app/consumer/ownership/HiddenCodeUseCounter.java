@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.app.consumer.scananalysis.CheckCountWorker;
-import com.jitrace.app.consumer.scananalysis.CheckIncrement;
+import com.jitrace.app.consumer.scananalysis.CheckCountIncrement;
 import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.goods.code.CodeLookup;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -25,12 +25,12 @@ public class HiddenCodeUseCounter {
             return;
         }
         if (itemClaimService.checkHiddenCode(item, typed) instanceof OwnerRequestResult.Refused) {
-            checkCountWorker.count(item.checked(), visit, CheckIncrement.HiddenCode.WRONG);
+            checkCountWorker.count(item.checked(), visit, CheckCountIncrement.HiddenCode.WRONG);
         } else if (item.verdict()
                 .owner()
                 .filter(owner -> !owner.key().equals(key))
                 .isPresent()) {
-            checkCountWorker.count(item.checked(), visit, CheckIncrement.HiddenCode.SECOND_CLAIM);
+            checkCountWorker.count(item.checked(), visit, CheckCountIncrement.HiddenCode.SECOND_CLAIM);
         }
     }
 }

@@ -124,8 +124,8 @@ public class ItemClaimService {
         } else if (!codes.isHiddenCode(item.issued(), secret)) {
             return Optional.of(OwnerRefusal.HIDDEN_CODE);
         }
-        Optional<RegisteredFarAway> contradiction =
-                buyersWord.flatMap(said -> RegisteredFarAway.of(item.checked(), item.sequence(), said.region()));
+        Optional<RegisteredFarAwayEvent> contradiction =
+                buyersWord.flatMap(said -> RegisteredFarAwayEvent.of(item.checked(), item.sequence(), said.region()));
         contradiction.ifPresent(far -> eventPublisher.publish(far));
         if (contradiction
                 .filter(far -> far.missing() || isPlaceKnown(item.checked().way()))
@@ -135,7 +135,7 @@ public class ItemClaimService {
         }
         Optional<OwnerRefusal> refusal = againstHiddenCode(item);
         if (refusal.isEmpty() && contradiction.isEmpty()) {
-            RegisteredAfterFarCheck.of(
+            RegisteredAfterFarCheckEvent.of(
                             item,
                             checkHistoryRepository.of(
                                     item.issued().ref(), item.issued().index(), item.now()))
@@ -166,7 +166,7 @@ public class ItemClaimService {
                 && checkHiddenCode(item, typed) instanceof OwnerRequestResult.Granted) {
             ownerActSubmitter.alone(item, () -> {
                 claimRightRepository.noteCodeKnown(item);
-                eventPublisher.publish(new RegisteredUnreleased(
+                eventPublisher.publish(new RegisteredUnreleasedEvent(
                         item.issued().ref(),
                         item.issued().index(),
                         item.issued().productId()));

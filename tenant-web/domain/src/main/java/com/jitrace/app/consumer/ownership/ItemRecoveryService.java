@@ -18,7 +18,7 @@ public class ItemRecoveryService {
 
     private final OwnerActSubmitter ownerActSubmitter;
     private final ItemClaimService itemClaimService;
-    private final InactiveBrandFinder inactiveBrandFinder;
+    private final ClosedBrandFinder closedBrandFinder;
     private final IdGenerator idGenerator;
     private final OwnerRecoveryRepository ownerRecoveryRepository;
     private final OwnershipQueries ownershipQueries;
@@ -27,13 +27,13 @@ public class ItemRecoveryService {
     ItemRecoveryService(
             OwnerActSubmitter ownerActSubmitter,
             ItemClaimService itemClaimService,
-            InactiveBrandFinder inactiveBrandFinder,
+            ClosedBrandFinder closedBrandFinder,
             IdGenerator idGenerator,
             OwnerRecoveryRepository ownerRecoveryRepository,
             OwnershipQueries ownershipQueries) {
         this.ownerActSubmitter = ownerActSubmitter;
         this.itemClaimService = itemClaimService;
-        this.inactiveBrandFinder = inactiveBrandFinder;
+        this.closedBrandFinder = closedBrandFinder;
         this.idGenerator = idGenerator;
         this.ownerRecoveryRepository = ownerRecoveryRepository;
         this.ownershipQueries = ownershipQueries;
@@ -46,7 +46,7 @@ public class ItemRecoveryService {
         } else if (!OwnableItem.isKey(key)) {
             return OwnerRefusal.SIGNATURE.answer();
         }
-        inactiveBrandFinder.noteCase(item);
+        closedBrandFinder.noteCase(item);
         return item.owner()
                 .then(owner -> itemClaimService.checkHiddenCode(item, hiddenCode))
                 .then(known -> ownerActSubmitter.alone(item, () -> {

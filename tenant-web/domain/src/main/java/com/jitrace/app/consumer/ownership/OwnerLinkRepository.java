@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.ownership;
 
-import com.jitrace.app.organisation.tenancy.RestoredLinks;
+import com.jitrace.app.organisation.tenancy.RestoredLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.Dependent;
@@ -10,7 +10,7 @@ import org.hibernate.Session;
 
 /** Owners' proof links. A link that has ended has no words. */
 @Dependent
-class OwnerLinkRepository implements RestoredLinks {
+class OwnerLinkRepository implements RestoredLinkOwner {
     record LinkRow(ItemName item, String since, OwnerRequest request, String digits, long answeredAt) {}
 
     private final Session session;

@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.ownership;
 
-import com.jitrace.app.organisation.tenancy.RestoredLinks;
+import com.jitrace.app.organisation.tenancy.RestoredLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -9,7 +9,7 @@ import org.hibernate.Session;
 
 /** Owners' offers to hand an item on; an item has one at most. */
 @Dependent
-class OwnerOfferRepository implements RestoredLinks {
+class OwnerOfferRepository implements RestoredLinkOwner {
 
     private final Session session;
 

@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.ownership;
 
-import com.jitrace.app.consumer.verification.CityText;
+import com.jitrace.app.consumer.verification.RecordedCityName;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Cities;
@@ -35,7 +35,7 @@ public record PurchaseDetails(String region, String city, LocalDate day) {
                                 known.region().equals(region) && known.name().equals(city));
         return listed
                 ? Optional.of(city)
-                : AdministrativeDivisions.of(region, city).map(CityText::of);
+                : AdministrativeDivisions.of(region, city).map(RecordedCityName::of);
     }
 
     /** A day before the release, as the last one is a day after today: the buyer's day is not that of UTC. */

@@ -28,7 +28,7 @@ public class RecoveryDecisionService {
     public record CaseFile(RecoveryCase request, OwnableItem item, RecoveryCase.Stage stage) {}
 
     private final UnitOfWork unitOfWork;
-    private final InactiveBrandFinder inactiveBrandFinder;
+    private final ClosedBrandFinder closedBrandFinder;
     private final LinkedAccountFinder linkedAccountFinder;
     private final OwnableItemFinder ownableItemFinder;
     private final OwnerActSubmitter ownerActSubmitter;
@@ -38,14 +38,14 @@ public class RecoveryDecisionService {
     @Inject
     RecoveryDecisionService(
             UnitOfWork unitOfWork,
-            InactiveBrandFinder inactiveBrandFinder,
+            ClosedBrandFinder closedBrandFinder,
             LinkedAccountFinder linkedAccountFinder,
             OwnableItemFinder ownableItemFinder,
             OwnerActSubmitter ownerActSubmitter,
             OwnerRecoveryRepository ownerRecoveryRepository,
             OwnershipQueries ownershipQueries) {
         this.unitOfWork = unitOfWork;
-        this.inactiveBrandFinder = inactiveBrandFinder;
+        this.closedBrandFinder = closedBrandFinder;
         this.linkedAccountFinder = linkedAccountFinder;
         this.ownableItemFinder = ownableItemFinder;
         this.ownerActSubmitter = ownerActSubmitter;
@@ -72,9 +72,9 @@ public class RecoveryDecisionService {
     private Stream<CaseFile> files(Supplier<List<RecoveryCase>> cases) {
         SignedInUser who = unitOfWork.user();
         return who.has(Role.OPERATOR)
-                ? inactiveBrandFinder.withCases().stream()
+                ? closedBrandFinder.withCases().stream()
                         .flatMap(brand -> files(brand, cases))
-                        .filter(file -> inactiveBrandFinder.made(file.item()))
+                        .filter(file -> closedBrandFinder.made(file.item()))
                 : files(who.organisation(), cases);
     }
 

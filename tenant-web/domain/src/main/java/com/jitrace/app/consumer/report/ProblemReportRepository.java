@@ -73,7 +73,7 @@ public class ProblemReportRepository {
     }
 
     /** Closes reports and leaves of them what cases count: item, kind, region, time and source. Returns the event if any was open. */
-    Optional<ReportsClosed> erase(List<String> ids, long now) {
+    Optional<ReportsClosedEvent> erase(List<String> ids, long now) {
         List<String> open = unclosed(Sql.of("r.id IN (?)", ids), ids.size());
         Sql.of(
                         "UPDATE problem_report SET erased = 1, stored_bytes = 0, status = 'CLOSED', details = '', shop = '', city = '', contact = '', answer = '' WHERE id IN (?)",
@@ -82,7 +82,7 @@ public class ProblemReportRepository {
         for (String table : List.of("report_photo", "report_answer")) {
             Sql.of("DELETE FROM " + table + " WHERE report_id IN (?)", ids).execute(session);
         }
-        return open.stream().findFirst().map(first -> new ReportsClosed(first, open.size(), now));
+        return open.stream().findFirst().map(first -> new ReportsClosedEvent(first, open.size(), now));
     }
 
     private List<String> ids(Sql condition, Sql limit) {

@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.report;
 
 import com.jitrace.app.consumer.scananalysis.SourceNetwork;
-import com.jitrace.app.goods.media.CleanPhoto;
+import com.jitrace.app.goods.media.ReencodedPhoto;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -103,8 +103,8 @@ public class ProblemReportService {
             return new NotReported(faults);
         }
         // last, because each photo takes memory and up to some seconds
-        List<CleanPhoto> photos = uploads.stream()
-                .flatMap(upload -> CleanPhoto.of(upload).stream())
+        List<ReencodedPhoto> photos = uploads.stream()
+                .flatMap(upload -> ReencodedPhoto.of(upload).stream())
                 .toList();
         if (photos.size() < uploads.size()) {
             return new NotReported(List.of("report.photo-bad"));
@@ -141,7 +141,7 @@ public class ProblemReportService {
     }
 
     /** Returns the key of a text when a limit is reached. */
-    private Optional<String> keep(ProblemReport report, List<CleanPhoto> photos, ReportedVerdict answered) {
+    private Optional<String> keep(ProblemReport report, List<ReencodedPhoto> photos, ReportedVerdict answered) {
 
         long bytes = photos.stream().mapToLong(photo -> photo.jpeg().length).sum()
                 + answered.bundle().length
@@ -164,7 +164,7 @@ public class ProblemReportService {
         photos.forEach(photo -> problemReportRepository.insert(
                 new ReportPhoto(report.id(), Hash.over(photo.jpeg()).hex(), photo.jpeg())));
         eventPublisher.publish(
-                new ReportReceived(report.id(), report.words().kind().name()));
+                new ReportReceivedEvent(report.id(), report.words().kind().name()));
         return Optional.empty();
     }
 

@@ -94,7 +94,7 @@ public class ReportHandlingService {
             if (!open.isEmpty()) {
                 long now = clock.millis();
                 problemReportRepository.closeAll(open, tidy, now);
-                eventPublisher.publish(new ReportsClosed(open.getFirst(), open.size(), now));
+                eventPublisher.publish(new ReportsClosedEvent(open.getFirst(), open.size(), now));
             }
             return open.size();
         }));
@@ -129,7 +129,7 @@ public class ReportHandlingService {
             Optional<ProblemReport> report = problemReportRepository.find(id);
             report.ifPresent(one -> one.become(status, tidy, clock.millis()));
             if (report.isPresent() && status == ReportStatus.CLOSED) {
-                eventPublisher.publish(new ReportsClosed(id, 1, clock.millis()));
+                eventPublisher.publish(new ReportsClosedEvent(id, 1, clock.millis()));
             }
             return report.isPresent();
         });

@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.report;
 
-import com.jitrace.app.consumer.verification.CityText;
+import com.jitrace.app.consumer.verification.RecordedCityName;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
@@ -26,7 +26,7 @@ public record ReportedPlace(CheckLocation location, String city) {
             return Optional.empty();
         }
         return Optional.of(new ReportedPlace(
-                CheckLocation.named(area.orElse("")), city.isBlank() ? CityText.of(area.orElse("")) : city));
+                CheckLocation.named(area.orElse("")), city.isBlank() ? RecordedCityName.of(area.orElse("")) : city));
     }
 
     /** ISO 3166, or "". */

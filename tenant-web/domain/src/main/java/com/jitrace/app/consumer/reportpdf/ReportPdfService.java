@@ -3,7 +3,7 @@ package com.jitrace.app.consumer.reportpdf;
 import com.jitrace.app.consumer.report.ProblemReportService;
 import com.jitrace.app.consumer.report.ReportWithAttachments;
 import com.jitrace.app.consumer.verification.VerdictProofBuilder;
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.app.pdf.PdfTimeoutException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -26,7 +26,7 @@ public class ReportPdfService {
     /** How long a request waits before the client is asked to try again later. */
     private static final long WAIT_MILLIS_MAX = 3_000;
 
-    static final WorkSlots SLOTS = new WorkSlots("report PDFs", AT_ONCE_MAX, WAIT_MILLIS_MAX);
+    static final MemoryWorkSlots SLOTS = new MemoryWorkSlots("report PDFs", AT_ONCE_MAX, WAIT_MILLIS_MAX);
 
     public sealed interface Outcome permits Made, NotThere, Busy {}
 

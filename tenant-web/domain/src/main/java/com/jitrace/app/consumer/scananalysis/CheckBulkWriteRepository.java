@@ -35,7 +35,7 @@ final class CheckBulkWriteRepository {
     private final List<List<?>> days = new ArrayList<>();
     private final List<List<?>> sightings = new ArrayList<>();
 
-    private final Set<GoodsSighted> sighted = new LinkedHashSet<>();
+    private final Set<GoodsSightedEvent> sighted = new LinkedHashSet<>();
     private final Set<CheckHistoryRepository.Item> outside = new LinkedHashSet<>();
     private final ChannelSumRepository sums;
     private final Instant now;
@@ -74,18 +74,18 @@ final class CheckBulkWriteRepository {
      *
      * @param showsItem whether the check tells where the item is
      */
-    Optional<GoodsSighted> add(CountedCheck check, int sourceHash, boolean showsItem) {
+    Optional<GoodsSightedEvent> add(CountedCheck check, int sourceHash, boolean showsItem) {
         Place unnamed = new Place(check.guessedRegion(), !check.guessedRegion().isEmpty());
         String named = check.addition().region();
         Place place = named.isEmpty() ? unnamed : new Place(named, false);
-        if (check.addition() instanceof CheckIncrement.HiddenCode typed) {
-            int wrong = typed == CheckIncrement.HiddenCode.WRONG ? 1 : 0;
+        if (check.addition() instanceof CheckCountIncrement.HiddenCode typed) {
+            int wrong = typed == CheckCountIncrement.HiddenCode.WRONG ? 1 : 0;
             addToItemDay(check, place, 0, wrong, 1 - wrong);
             return Optional.empty();
         }
-        if (check.addition() instanceof CheckIncrement.Placed) {
+        if (check.addition() instanceof CheckCountIncrement.Placed) {
             takeBack(check, sourceHash, unnamed);
-        } else if (check.addition() instanceof CheckIncrement.Corrected corrected) {
+        } else if (check.addition() instanceof CheckCountIncrement.Corrected corrected) {
             takeBack(check, sourceHash, new Place(RepeatedLoadFilter.regionOf(corrected.before()), false));
             takeBackCity(check, corrected.before());
         }
@@ -99,14 +99,14 @@ final class CheckBulkWriteRepository {
                 new ChannelSumChanges.Checks(
                         Math.toIntExact(check.epochDay()), place.region(), 1, place.guessed() ? 1 : 0),
                 1);
-        Optional<GoodsSighted> sighting =
+        Optional<GoodsSightedEvent> sighting =
                 showsItem && item.isInChannel() ? sight(check, sourceHash, place) : Optional.empty();
         sighting.ifPresent(sighted::add);
         return sighting;
     }
 
     /** All that {@link #add} has returned, each once. */
-    List<GoodsSighted> sighted() {
+    List<GoodsSightedEvent> sighted() {
         return List.copyOf(sighted);
     }
 
@@ -248,7 +248,7 @@ final class CheckBulkWriteRepository {
         rows.clear();
     }
 
-    private Optional<GoodsSighted> sight(CountedCheck check, int sourceHash, Place place) {
+    private Optional<GoodsSightedEvent> sight(CountedCheck check, int sourceHash, Place place) {
         CheckedItem item = check.item();
         if (item.isSoldOutside()) {
             CheckLocation sale = CheckLocation.named(item.way().lastPlace());
@@ -258,7 +258,7 @@ final class CheckBulkWriteRepository {
         return sight(check, sourceHash, place, location, item.concern(location));
     }
 
-    private Optional<GoodsSighted> sight(
+    private Optional<GoodsSightedEvent> sight(
             CountedCheck check, int sourceHash, Place place, CheckLocation location, CheckConcern concern) {
         CheckedItem item = check.item();
         ItemExpectedLocation.Fit fit = item.way().fit(location);
@@ -294,7 +294,7 @@ final class CheckBulkWriteRepository {
                 fit == ItemExpectedLocation.Fit.NEIGHBOUR));
         return fits
                 ? Optional.empty()
-                : Optional.of(new GoodsSighted(
+                : Optional.of(new GoodsSightedEvent(
                         concern.name(),
                         item.ref(),
                         item.index(),

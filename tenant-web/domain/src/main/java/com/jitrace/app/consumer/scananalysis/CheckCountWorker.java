@@ -62,16 +62,16 @@ public class CheckCountWorker implements BackgroundWorker {
     }
 
     /** Counts a typed hidden code that suggests a copy, once a day for each device. */
-    public void count(CheckedItem item, PageVisit visit, CheckIncrement.HiddenCode typed) {
+    public void count(CheckedItem item, PageVisit visit, CheckCountIncrement.HiddenCode typed) {
         count(item, visit, typed, false);
     }
 
     /** Counts the right hidden code of an item that somebody else has opened. */
     public void countUsedAgain(CheckedItem item, PageVisit visit) {
-        count(item, visit, CheckIncrement.HiddenCode.SECOND_CLAIM, true);
+        count(item, visit, CheckCountIncrement.HiddenCode.SECOND_CLAIM, true);
     }
 
-    private void count(CheckedItem item, PageVisit visit, CheckIncrement.HiddenCode typed, boolean afterOpening) {
+    private void count(CheckedItem item, PageVisit visit, CheckCountIncrement.HiddenCode typed, boolean afterOpening) {
         long day = today();
         if (visit.person()
                 && devices.visit(day, item.name() + " " + typed, visit, CheckLocation.NONE)
@@ -83,7 +83,7 @@ public class CheckCountWorker implements BackgroundWorker {
     private void offer(
             CheckedItem item,
             long day,
-            CheckIncrement addition,
+            CheckCountIncrement addition,
             PageVisit visit,
             CheckLocation location,
             boolean afterOpening) {

@@ -19,10 +19,10 @@ public record CheckHistory(
         SuspicionScore score,
         CodeCopyMark mark,
         long markedAt,
-        SourceContributions voices) {
+        SourceNetworkCheckCounts voices) {
     /** The history of an item without checks. */
     public static final CheckHistory NONE = new CheckHistory(
-            0, List.of(), "", new SinceSale(0, 0), SuspicionScore.ZERO, CodeCopyMark.NONE, 0, SourceContributions.NONE);
+            0, List.of(), "", new SinceSale(0, 0), SuspicionScore.ZERO, CodeCopyMark.NONE, 0, SourceNetworkCheckCounts.NONE);
 
     /** @param saleLeaf the log index of the sale that the checks followed; 0 = none, -1 = whichever sale is the present one */
     public record SinceSale(long saleLeaf, int checks) {}
@@ -53,11 +53,11 @@ public record CheckHistory(
     }
 
     CheckHistory plus(CountedCheck check, int sourceHash, AlertThresholds thresholds) {
-        SourceContributions.Voice voice = voices.of(sourceHash);
-        CheckIncrement heard = voice.heard(check.addition());
+        SourceNetworkCheckCounts.Voice voice = voices.of(sourceHash);
+        CheckCountIncrement heard = voice.heard(check.addition());
         SuspicionScore faded = score.on(check.epochDay());
         boolean unreleased = check.item().isUnreleased();
-        int more = check.addition() instanceof CheckIncrement.Reader ? 1 : 0;
+        int more = check.addition() instanceof CheckCountIncrement.Reader ? 1 : 0;
         String region = heard.region();
         boolean known = region.isEmpty() || regions.contains(region) || regions.size() == SuspicionScore.REGIONS_MAX;
         long sale = check.item().saleLeaf();

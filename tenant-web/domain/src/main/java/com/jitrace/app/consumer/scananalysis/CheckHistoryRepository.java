@@ -172,7 +172,7 @@ public class CheckHistoryRepository {
                 score,
                 CodeCopyMark.valueOf(row.getString("mark")),
                 row.getLong("marked_at"),
-                SourceContributions.parse(row.getString("source_hashes")));
+                SourceNetworkCheckCounts.parse(row.getString("source_hashes")));
     }
 
     private static List<String> words(String text) {

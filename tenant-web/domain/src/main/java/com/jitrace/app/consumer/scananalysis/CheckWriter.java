@@ -73,7 +73,7 @@ public class CheckWriter {
                                     .sources()
                             > 1)
                     .filter(sighted -> sightingRepositoryFactory.isConfirmed(sighted))
-                    .forEach(sighted -> eventPublisher.publish(new SightingConfirmed(sighted)));
+                    .forEach(sighted -> eventPublisher.publish(new SightingConfirmedEvent(sighted)));
             checkHistoryRepository.store(histories);
             checks.stream()
                     .mapToLong(CountedCheck::epochDay)
@@ -100,7 +100,7 @@ public class CheckWriter {
             rows.add(check, sourceHash, watched && !check.afterOpening())
                     .ifPresent(sighted -> eventPublisher.publish(sighted));
             if (watched && check.afterOpening()) {
-                eventPublisher.publish(OpenedItemChecked.of(check));
+                eventPublisher.publish(OpenedItemCheckedEvent.of(check));
             }
         }
 
@@ -109,7 +109,7 @@ public class CheckWriter {
         boolean told = score.level() == SuspicionLevel.ALERT && checks.stream().anyMatch(CountedCheck::afterOpening);
         if (score.level() != SuspicionLevel.NONE && watched && !told) {
             int points = (int) Math.round(score.total());
-            eventPublisher.publish(new CodeSuspected(
+            eventPublisher.publish(new CodeSuspectedEvent(
                     item.ref(),
                     item.index(),
                     history.checks(),

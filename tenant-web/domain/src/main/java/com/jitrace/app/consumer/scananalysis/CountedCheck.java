@@ -15,7 +15,7 @@ import java.time.YearMonth;
 public record CountedCheck(
         CheckedItem item,
         long epochDay,
-        CheckIncrement addition,
+        CheckCountIncrement addition,
         String guessedRegion,
         SourceNetwork source,
         CheckLocation location,
@@ -24,7 +24,7 @@ public record CountedCheck(
     public CountedCheck(
             CheckedItem item,
             long epochDay,
-            CheckIncrement addition,
+            CheckCountIncrement addition,
             String guessedRegion,
             SourceNetwork source,
             CheckLocation location) {
@@ -33,7 +33,7 @@ public record CountedCheck(
 
     /** A check of which no more than the region is known. */
     public CountedCheck(
-            CheckedItem item, long epochDay, CheckIncrement addition, String guessedRegion, SourceNetwork source) {
+            CheckedItem item, long epochDay, CheckCountIncrement addition, String guessedRegion, SourceNetwork source) {
         this(item, epochDay, addition, guessedRegion, source, CheckLocation.named(addition.region()));
     }
 

@@ -29,7 +29,7 @@ public record DiversionDestinationQueries(
         return Sql.of(OUTSIDE_AT_HOME + " AND " + DESTINATION + " IN (?)", destinations);
     }
 
-    public Optional<Route> routeOf(GoodsSighted sighted) {
+    public Optional<Route> routeOf(GoodsSightedEvent sighted) {
         return routes(SightingRepository.rowOf(sighted), "", 1).stream().findFirst();
     }
 

@@ -76,7 +76,7 @@ final class RepeatedLoadFilter {
      *
      * @param epochDay days since 1970, UTC
      */
-    synchronized Optional<CheckIncrement> visit(long epochDay, String item, PageVisit visit, CheckLocation location) {
+    synchronized Optional<CheckCountIncrement> visit(long epochDay, String item, PageVisit visit, CheckLocation location) {
         if (epochDay > keyDay) {
             mac = withNewKey(random);
             prefixes.invalidateAll();
@@ -89,9 +89,9 @@ final class RepeatedLoadFilter {
         CheckLocation counted = known.allows(device, location.region()) ? location : CheckLocation.NONE;
         Optional<Device> before =
                 known.devices().stream().filter(one -> one.hash() == device).findFirst();
-        Optional<CheckIncrement> addition = before.isPresent()
+        Optional<CheckCountIncrement> addition = before.isPresent()
                 ? change(before.get(), counted)
-                : Optional.<CheckIncrement>of(new CheckIncrement.Reader(regionOf(counted)))
+                : Optional.<CheckCountIncrement>of(new CheckCountIncrement.Reader(regionOf(counted)))
                         .filter(any -> known.devices().size() < CHECKS_PER_PREFIX_MAX);
         int corrections = before.filter(one -> !one.area().isEmpty())
                 .map(one -> one.corrections() + 1)
@@ -100,14 +100,14 @@ final class RepeatedLoadFilter {
         return addition;
     }
 
-    private static Optional<CheckIncrement> change(Device before, CheckLocation now) {
+    private static Optional<CheckCountIncrement> change(Device before, CheckLocation now) {
         if (now.isEmpty() || now.area().equals(before.area()) || before.corrections() == CORRECTIONS_MAX) {
             return Optional.empty();
         }
         return Optional.of(
                 before.area().isEmpty()
-                        ? new CheckIncrement.Placed(regionOf(now))
-                        : new CheckIncrement.Corrected(
+                        ? new CheckCountIncrement.Placed(regionOf(now))
+                        : new CheckCountIncrement.Corrected(
                                 regionOf(now), new CheckLocation(before.area(), List.of(), before.located())));
     }
 

@@ -62,15 +62,15 @@ public class ScoreReplayQueries {
             score = score.on(row.getLong("epoch_day"));
             boolean beforeRelease = row.getString("stage").equals(ItemState.ISSUED);
             int checks = row.getInt("checks");
-            add(new CheckIncrement.Reader(row.getString("reader_place")), checks, beforeRelease);
-            add(CheckIncrement.HiddenCode.WRONG, row.getInt("wrong_inner_codes"), beforeRelease);
-            add(CheckIncrement.HiddenCode.SECOND_CLAIM, row.getInt("second_claims"), beforeRelease);
+            add(new CheckCountIncrement.Reader(row.getString("reader_place")), checks, beforeRelease);
+            add(CheckCountIncrement.HiddenCode.WRONG, row.getInt("wrong_inner_codes"), beforeRelease);
+            add(CheckCountIncrement.HiddenCode.SECOND_CLAIM, row.getInt("second_claims"), beforeRelease);
             SuspicionLevel highest = score.level().compareTo(peak.level()) > 0 ? score.level() : peak.level();
             peak = new Peak(ref, index, peak.checks() + checks, Math.max(peak.points(), score.total()), highest);
             return peak;
         }
 
-        private void add(CheckIncrement addition, int times, boolean beforeRelease) {
+        private void add(CheckCountIncrement addition, int times, boolean beforeRelease) {
             for (int i = 0; i < times; i++) {
                 score = score.plus(addition, beforeRelease, thresholds);
             }

@@ -50,7 +50,7 @@ public record SightingRepository(
 
     /** Goods without a lot are grouped by their batch, so either {@code lot} or {@code ref} is "". */
     public record PartnerLot(String holder, String productId, String lot, String ref) {
-        public static PartnerLot of(GoodsSighted sighted) {
+        public static PartnerLot of(GoodsSightedEvent sighted) {
             return new PartnerLot(
                     sighted.holder(),
                     sighted.product(),
@@ -138,13 +138,13 @@ public record SightingRepository(
     }
 
     /** Like {@link #shares}, but each source has at most one item outside the territory. */
-    public LotSightings sharesByVoices() {
-        LotSightings items = shares();
+    public LotSightingCounts sharesByVoices() {
+        LotSightingCounts items = shares();
         SightingRepository named = with(CheckConcern.OUTSIDE).named();
         SightingRepository guessed = with(CheckConcern.OUTSIDE).guessed();
         int namedOutside = named.voices();
         int guessedOutside = guessed.voices();
-        return new LotSightings(
+        return new LotSightingCounts(
                 items.named() - items.namedOutside() + namedOutside,
                 namedOutside,
                 named.abroad().voices(),
@@ -169,11 +169,11 @@ public record SightingRepository(
                 .number(session);
     }
 
-    public LotSightings shares() {
+    public LotSightingCounts shares() {
         return Sql.of("SELECT " + SHARES + " FROM item_sighting WHERE ?", condition)
                 .list(
                         session,
-                        row -> new LotSightings(
+                        row -> new LotSightingCounts(
                                 row.getInt("named"),
                                 row.getInt("named_outside"),
                                 row.getInt("named_abroad"),
@@ -241,7 +241,7 @@ public record SightingRepository(
         sums.store();
     }
 
-    static Sql rowOf(GoodsSighted sighted) {
+    static Sql rowOf(GoodsSightedEvent sighted) {
         return Sql.of(
                 "ref = ? AND item_index = ? AND holder = ? AND place = ? AND guessed = ? AND concern = ?",
                 sighted.batch(),
@@ -278,7 +278,7 @@ public record SightingRepository(
         }
 
         /** Whether a second source has seen the same. */
-        boolean isConfirmed(GoodsSighted sighted) {
+        boolean isConfirmed(GoodsSightedEvent sighted) {
             return Sql.of("SELECT MAX(second_source_hash) FROM item_sighting WHERE ?", rowOf(sighted))
                             .number(session)
                     > 0;

@@ -78,24 +78,24 @@ public record SuspicionScore(
     }
 
     /** The score after one more addition on its day. */
-    public SuspicionScore plus(CheckIncrement addition, boolean beforeRelease, AlertThresholds thresholds) {
+    public SuspicionScore plus(CheckCountIncrement addition, boolean beforeRelease, AlertThresholds thresholds) {
         SuspicionScore added = switch (addition) {
-            case CheckIncrement.Reader(String region) -> {
+            case CheckCountIncrement.Reader(String region) -> {
                 SuspicionScore read = withReader().withRegion(region);
                 yield beforeRelease ? read.with(ScoreCause.BEFORE_RELEASE) : read;
             }
-            case CheckIncrement.Placed(String region) -> withRegion(region);
-            case CheckIncrement.Corrected corrected -> this;
-            case CheckIncrement.HiddenCode.SECOND_CLAIM ->
+            case CheckCountIncrement.Placed(String region) -> withRegion(region);
+            case CheckCountIncrement.Corrected corrected -> this;
+            case CheckCountIncrement.HiddenCode.SECOND_CLAIM ->
                 new SuspicionScore(points, day, regions, crowdedDays, secondClaims + 1, level)
                         .with(ScoreCause.SECOND_CLAIM);
-            case CheckIncrement.HiddenCode.WRONG -> with(ScoreCause.WRONG_INNER_CODE);
+            case CheckCountIncrement.HiddenCode.WRONG -> with(ScoreCause.WRONG_INNER_CODE);
         };
         return added.withLevel(thresholds);
     }
 
     /** The same for a source that repeats itself: it adds points, but is not one more person. */
-    SuspicionScore plusRepeated(CheckIncrement addition, boolean beforeRelease, AlertThresholds thresholds) {
+    SuspicionScore plusRepeated(CheckCountIncrement addition, boolean beforeRelease, AlertThresholds thresholds) {
         SuspicionScore added = plus(addition, beforeRelease, thresholds);
         Day next = new Day(day.epochDay(), day.checks(), added.day.points(), added.day.hasRegion());
         return new SuspicionScore(added.points, next, added.regions, crowdedDays, secondClaims, level)

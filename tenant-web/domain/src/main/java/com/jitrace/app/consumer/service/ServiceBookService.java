@@ -161,7 +161,7 @@ public class ServiceBookService {
     /** @param submission that records a replaced part, or 0 */
     void insert(OwnableItem item, ServiceEntry entry, long submission) {
         serviceEntryRepository.insert(entry, item.id(), item.now(), submission);
-        eventPublisher.publish(new ServiceRecorded(entry.id(), item.id(), entry.party()));
+        eventPublisher.publish(new ServiceRecordedEvent(entry.id(), item.id(), entry.party()));
     }
 
     /** Erases the entry's words. That there was an entry stays visible, so that a repair cannot be hidden from a buyer. */

@@ -14,10 +14,10 @@ class WorkshopNotifications {
     @Produces
     DomainEventListener notifier(NotificationCreator notificationCreator) {
         return new Notifier("workshop-notifications", notificationCreator)
-                .on(WorkshopSaleReported.TYPE, WorkshopSaleReported.class, WorkshopNotifications::message);
+                .on(WorkshopSaleReportedEvent.TYPE, WorkshopSaleReportedEvent.class, WorkshopNotifications::message);
     }
 
-    private static Notifier.Message message(WorkshopSaleReported sale) {
+    private static Notifier.Message message(WorkshopSaleReportedEvent sale) {
         return NotificationRecipients.roles(Role.BRAND_ADMIN)
                 .get("workshop.sale", sale.item() + " · " + sale.workshop(), "/console/goods.xhtml");
     }

@@ -5,13 +5,13 @@ import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.notification.NewNotification;
 import com.jitrace.app.organisation.notification.NotificationCreator;
-import com.jitrace.app.organisation.partner.PartnershipChanged;
+import com.jitrace.app.organisation.partner.PartnershipChangedEvent;
 import com.jitrace.app.organisation.partner.PartnershipState;
-import com.jitrace.app.organisation.partner.WorkshopAdmitted;
+import com.jitrace.app.organisation.partner.WorkshopAdmittedEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.outbox.SubmissionRefused;
+import com.jitrace.app.sync.outbox.SubmissionRefusedEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Set;
@@ -47,20 +47,20 @@ class WorkshopPartnershipListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(WorkshopAdmitted.TYPE, PartnershipChanged.TYPE, SubmissionRefused.TYPE);
+        return Set.of(WorkshopAdmittedEvent.TYPE, PartnershipChangedEvent.TYPE, SubmissionRefusedEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
         switch (event.type()) {
-            case WorkshopAdmitted.TYPE ->
+            case WorkshopAdmittedEvent.TYPE ->
                 change(
                         brand,
                         () -> workshopRepository.appoint(
-                                event.as(WorkshopAdmitted.class).party()));
-            case SubmissionRefused.TYPE -> takeBack(brand, event);
+                                event.as(WorkshopAdmittedEvent.class).party()));
+            case SubmissionRefusedEvent.TYPE -> takeBack(brand, event);
             default -> {
-                PartnershipChanged changed = event.as(PartnershipChanged.class);
+                PartnershipChangedEvent changed = event.as(PartnershipChangedEvent.class);
                 if (changed.state() == PartnershipState.ENDED) {
                     change(brand, () -> workshopRepository.dismiss(changed.party()));
                 }
@@ -70,7 +70,7 @@ class WorkshopPartnershipListener implements DomainEventListener {
     }
 
     private void takeBack(OrganisationId brand, StoredEvent event) {
-        long submission = event.as(SubmissionRefused.class).submission();
+        long submission = event.as(SubmissionRefusedEvent.class).submission();
         for (ServiceEntryRepository.RefusedRepair repair :
                 databases.readOnly(brand, () -> serviceEntryRepository.ofSubmission(submission))) {
             String numbers = repair.words()

@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.service;
 
-import com.jitrace.app.organisation.tenancy.RestoredLinks;
+import com.jitrace.app.organisation.tenancy.RestoredLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.RightsQueries;
 import jakarta.enterprise.context.Dependent;
@@ -10,7 +10,7 @@ import org.hibernate.Session;
 
 /** The partners that a brand has appointed as workshops. */
 @Dependent
-class WorkshopRepository implements RestoredLinks {
+class WorkshopRepository implements RestoredLinkOwner {
     private final Session session;
 
     @Inject

@@ -52,7 +52,7 @@ public class WorkshopSaleService {
                 where,
                 day,
                 sent -> eventPublisher.publish(
-                        new WorkshopSaleReported(sent.outboxIds().getFirst(), number, workshop)));
+                        new WorkshopSaleReportedEvent(sent.outboxIds().getFirst(), number, workshop)));
         return recorded instanceof RecordingResult.NotRecorded not ? Optional.of(refusal(not)) : Optional.empty();
     }
 

@@ -101,11 +101,11 @@ final class NfcTapHistory {
     }
 
     /** Present when the added tap gave the brand something new to hear. */
-    Optional<TagDoubted> doubt() {
+    Optional<TagDoubtedEvent> doubt() {
         int highest = counters.values().stream().reduce(0, Math::max);
         return newDoubt
                 ? Optional.of(
-                        new TagDoubted(item.ref(), item.index(), highest, counters.size(), reused, invalid, skipped))
+                        new TagDoubtedEvent(item.ref(), item.index(), highest, counters.size(), reused, invalid, skipped))
                 : Optional.empty();
     }
 

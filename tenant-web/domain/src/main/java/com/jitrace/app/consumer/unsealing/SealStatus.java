@@ -7,7 +7,7 @@ import java.util.Optional;
  *
  * @param watched whether its product's hidden codes mean "opened"
  */
-public record SealStatus(boolean watched, Optional<Unsealing> unsealing) {
+public record SealStatus(boolean watched, Optional<ItemUnsealing> unsealing) {
 
     public static final SealStatus UNWATCHED = new SealStatus(false, Optional.empty());
 

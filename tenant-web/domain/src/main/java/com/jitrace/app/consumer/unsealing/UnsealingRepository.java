@@ -13,8 +13,8 @@ import org.hibernate.Session;
 public class UnsealingRepository {
 
     public record Row(long openedAt, String openedOn, String area, String browserHash, boolean withdrawn) {
-        public Optional<Unsealing> inForce() {
-            return withdrawn ? Optional.empty() : Optional.of(new Unsealing(openedAt, openedOn, area, browserHash));
+        public Optional<ItemUnsealing> inForce() {
+            return withdrawn ? Optional.empty() : Optional.of(new ItemUnsealing(openedAt, openedOn, area, browserHash));
         }
     }
 
@@ -37,7 +37,7 @@ public class UnsealingRepository {
     }
 
     /** False if the item is opened already. The first statement locks its row, so of many simultaneous calls one returns true. */
-    public boolean addFirst(String ref, int index, Unsealing unsealing, String partner) {
+    public boolean addFirst(String ref, int index, ItemUnsealing unsealing, String partner) {
         Sql.of(
                         "INSERT INTO unsealing (ref, item_index, withdrawn) VALUES (?, ?, TRUE) ON DUPLICATE KEY UPDATE ref = ref",
                         ref,

@@ -76,7 +76,7 @@ class ItemFactsReader {
 
     /** The facts, and what a proof needs beside them. */
     record Gathered(
-            ItemFacts facts,
+            VerdictItemFacts facts,
             BatchFactsReader.BatchFacts batch,
             ItemHistoryReader.Journey journey,
             ReadModelCursor cursor) {}
@@ -103,7 +103,7 @@ class ItemFactsReader {
                         verdictFactQueries, productRepository, goodsMarkRepository, readModelQueries, item)
                 : OutermostAssembly.NONE;
         GoodsMarkKind mark = whole.mark() == GoodsMarkKind.NONE ? flags.mark(goodsMarkRepository, item) : whole.mark();
-        ItemFacts facts = new ItemFacts(
+        VerdictItemFacts facts = new VerdictItemFacts(
                 state,
                 lot.label(),
                 retired(inForce.licences(), brandParty, now),

@@ -3,7 +3,7 @@ package com.jitrace.app.consumer.verification;
 import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import com.jitrace.app.consumer.scananalysis.CheckedItemCache;
 import com.jitrace.app.consumer.unsealing.SealStatus;
-import com.jitrace.app.consumer.unsealing.Unsealing;
+import com.jitrace.app.consumer.unsealing.ItemUnsealing;
 import com.jitrace.app.consumer.unsealing.UnsealingObservation;
 import com.jitrace.app.consumer.unsealing.UnsealingRepository;
 import com.jitrace.app.geo.TimeZones;
@@ -145,7 +145,7 @@ class ItemHistoryReader {
                                 .filter(step -> step.aboutSeal().isPresent())
                                 .findFirst()
                                 .filter(step -> step.aboutSeal().get() == UnsealingObservation.OPENED)
-                                .map(step -> new Unsealing(
+                                .map(step -> new ItemUnsealing(
                                         step.event().blockTime(), step.day().toString(), step.area(), ""))));
     }
 

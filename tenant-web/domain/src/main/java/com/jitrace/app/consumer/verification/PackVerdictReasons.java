@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.consumer.pagefact.PublishedItemFact;
 import com.jitrace.app.extension.PackFinding;
-import com.jitrace.app.extension.PackItem;
+import com.jitrace.app.extension.PackItemView;
 import java.util.List;
 
 /**
@@ -12,7 +12,7 @@ import java.util.List;
  * @param findings the most serious first
  * @param facts the step values and files that the brand shows, which the proof does cover
  */
-public record PackVerdictReasons(List<PackItem> items, List<PackFinding> findings, List<PublishedItemFact> facts) {
+public record PackVerdictReasons(List<PackItemView> items, List<PackFinding> findings, List<PublishedItemFact> facts) {
     public static final PackVerdictReasons NONE = new PackVerdictReasons(List.of(), List.of(), List.of());
 
     boolean adviseAgainst() {

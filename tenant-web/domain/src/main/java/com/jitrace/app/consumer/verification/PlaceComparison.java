@@ -46,7 +46,7 @@ public record PlaceComparison(
         return new PlaceComparison(CheckLocation.named(area), "", false, Set.of(), false);
     }
 
-    static PlaceComparison of(ItemFacts facts, CheckLocation consumer) {
+    static PlaceComparison of(VerdictItemFacts facts, CheckLocation consumer) {
         ItemExpectedLocation way = facts.way();
         boolean shipped = way.withPartner() && facts.sale().isEmpty();
         return new PlaceComparison(

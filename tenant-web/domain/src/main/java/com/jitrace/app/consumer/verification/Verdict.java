@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import com.jitrace.app.consumer.unsealing.SealStatus;
-import com.jitrace.app.consumer.unsealing.Unsealing;
+import com.jitrace.app.consumer.unsealing.ItemUnsealing;
 import com.jitrace.app.consumer.unsealing.UnsealingObservation;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
@@ -382,7 +382,7 @@ public record Verdict(
         return ItemOwnership.of(events());
     }
 
-    public Optional<Unsealing> unsealing() {
+    public Optional<ItemUnsealing> unsealing() {
         return standing.seal().unsealing();
     }
 

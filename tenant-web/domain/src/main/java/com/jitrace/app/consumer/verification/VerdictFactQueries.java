@@ -16,7 +16,7 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.PartQueries;
-import com.jitrace.app.sync.readmodel.PartUse;
+import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -86,9 +86,9 @@ class VerdictFactQueries {
                 .toList();
     }
 
-    Optional<PartUse> useOf(String ref, int index) {
+    Optional<InstalledPartRange> useOf(String ref, int index) {
         return partQueries.usesOf(ref, new ItemStateRun.Span(index, index), USES_MAX).stream()
-                .filter(PartUse::inside)
+                .filter(InstalledPartRange::inside)
                 .findFirst();
     }
 

@@ -6,14 +6,14 @@ import com.jitrace.app.extension.BrandPacks;
 import com.jitrace.app.extension.LabelledValue;
 import com.jitrace.app.extension.PackCaller;
 import com.jitrace.app.extension.PackFinding;
-import com.jitrace.app.extension.PackItem;
+import com.jitrace.app.extension.PackItemView;
 import com.jitrace.app.extension.PackLabelStore;
 import com.jitrace.app.extension.PackPageSection;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.context.ElectronicLabelAddress;
-import com.jitrace.app.goods.context.ItemContextFactory;
-import com.jitrace.app.goods.context.ItemContextPurpose;
+import com.jitrace.app.goods.context.PackItemContextFactory;
+import com.jitrace.app.goods.context.PackContextPurpose;
 import com.jitrace.app.goods.translation.BrandPhraseRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -47,7 +47,7 @@ import java.util.stream.Stream;
 public class VerdictPackCaller {
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
-    private final ItemContextFactory itemContextFactory;
+    private final PackItemContextFactory packItemContextFactory;
     private final PackCaller packCaller;
     private final PackLabelStore packLabelStore;
     private final BrandPhraseRepository brandPhraseRepository;
@@ -58,7 +58,7 @@ public class VerdictPackCaller {
     VerdictPackCaller(
             Databases databases,
             OrganisationDirectory organisationDirectory,
-            ItemContextFactory itemContextFactory,
+            PackItemContextFactory packItemContextFactory,
             PackCaller packCaller,
             PackLabelStore packLabelStore,
             BrandPhraseRepository brandPhraseRepository,
@@ -67,7 +67,7 @@ public class VerdictPackCaller {
         this.brandPhraseRepository = brandPhraseRepository;
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
-        this.itemContextFactory = itemContextFactory;
+        this.packItemContextFactory = packItemContextFactory;
         this.packCaller = packCaller;
         this.packLabelStore = packLabelStore;
         this.publishedItemFactQueries = publishedItemFactQueries;
@@ -77,15 +77,15 @@ public class VerdictPackCaller {
     ProvableVerdict withReasons(ProvableVerdict answer) {
         Verdict verdict = answer.verdict();
         IssuedItem item = verdict.item().orElseThrow();
-        ItemContextPurpose query = ItemContextPurpose.of(
-                ItemContextPurpose.Purpose.CONSUMER,
+        PackContextPurpose query = PackContextPurpose.of(
+                PackContextPurpose.Purpose.CONSUMER,
                 organisationDirectory.ownParty(item.brand()).map(Party::id).orElse(""),
                 Instant.ofEpochMilli(verdict.record().checkedAt()));
-        List<PackItem> items = databases
+        List<PackItemView> items = databases
                 .readOnly(
                         item.brand(),
-                        () -> itemContextFactory.of(
-                                query.withOwn(itemContextFactory.packs().own(), RuleDefinition.VERDICT),
+                        () -> packItemContextFactory.of(
+                                query.withOwn(packItemContextFactory.packs().own(), RuleDefinition.VERDICT),
                                 item.ref(),
                                 List.of(new ItemStateRun.Span(item.index(), item.index()))))
                 .stream()
@@ -98,7 +98,7 @@ public class VerdictPackCaller {
                 .toList();
         List<PublishedItemFact> facts = databases.readOnly(
                 item.brand(),
-                () -> publishedItemFactQueries.of(itemContextFactory.packs().own(), item.ref(), item.index()));
+                () -> publishedItemFactQueries.of(packItemContextFactory.packs().own(), item.ref(), item.index()));
         return new ProvableVerdict(
                 verdict.with(new PackVerdictReasons(items, findings, facts)), answer.ground(), answer.checked());
     }
@@ -112,10 +112,10 @@ public class VerdictPackCaller {
 
     /** For a sample, which has only a product. */
     public PackPageContent preview(OrganisationId brand, Verdict sample, String gtin, Language language) {
-        List<PackItem> items = sample.product()
+        List<PackItemView> items = sample.product()
                 .map(sheet -> databases.readOnly(
                         brand,
-                        () -> itemContextFactory.ofProduct(
+                        () -> packItemContextFactory.ofProduct(
                                 sample.item().map(IssuedItem::productId).orElse(""),
                                 gtin,
                                 sheet,
@@ -125,8 +125,8 @@ public class VerdictPackCaller {
     }
 
     private PackPageContent content(
-            OrganisationId brand, Verdict verdict, List<PackItem> items, Language language, List<Locale> wanted) {
-        BrandPacks packs = databases.readOnly(brand, itemContextFactory::packs);
+            OrganisationId brand, Verdict verdict, List<PackItemView> items, Language language, List<Locale> wanted) {
+        BrandPacks packs = databases.readOnly(brand, packItemContextFactory::packs);
         List<PackPageSection> sections = new ArrayList<>();
         items.forEach(one -> sections.addAll(packCaller.consumerSections(one, wanted)));
         List<LabelledValue> further = packLabelStore.of(packs, furtherValues(verdict, packs), language);
@@ -155,7 +155,7 @@ public class VerdictPackCaller {
                 .toList();
     }
 
-    private Optional<ElectronicLabelAddress> electronicLabel(List<PackItem> items) {
+    private Optional<ElectronicLabelAddress> electronicLabel(List<PackItemView> items) {
         return items.stream()
                 .filter(item -> !packCaller
                         .electronicLabel(item, List.of())
@@ -181,7 +181,7 @@ public class VerdictPackCaller {
             verdict.item()
                     .ifPresent(item -> values.putAll(databases.readOnly(
                             item.brand(),
-                            () -> itemContextFactory.lotValues(
+                            () -> packItemContextFactory.lotValues(
                                     item.productId(), verdict.standing().lot()))));
             values.keySet().removeIf(isShown.negate());
         }

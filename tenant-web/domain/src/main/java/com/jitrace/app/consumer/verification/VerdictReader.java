@@ -76,10 +76,10 @@ class VerdictReader {
     }
 
     private record Known(
-            IssuedItem item, Optional<PrintedSerial> serial, ItemFacts facts, Optional<ProofData> ground) {}
+            IssuedItem item, Optional<PrintedSerial> serial, VerdictItemFacts facts, Optional<ProofData> ground) {}
 
     private static Verdict verdict(Known known, Optional<Organisation> brand, CheckLocation location) {
-        ItemFacts facts = known.facts();
+        VerdictItemFacts facts = known.facts();
         VerdictRules judgement = VerdictRules.of(facts, location);
         return new Verdict(
                 judgement.state(),

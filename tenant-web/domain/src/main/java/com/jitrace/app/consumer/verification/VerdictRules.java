@@ -79,7 +79,7 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
     /** From this number on, the page says that several people had the hidden code. */
     private static final int SEVERAL_CLAIMS = 2;
 
-    static VerdictRules of(ItemFacts facts, CheckLocation location) {
+    static VerdictRules of(VerdictItemFacts facts, CheckLocation location) {
         Reason issued = new Reason(Question.ISSUED, Answer.FITS, "", "");
         List<Reason> reasons = new ArrayList<>(List.of(issued, status(facts), place(facts, location), history(facts)));
         facts.seal().unsealing().ifPresent(first -> {
@@ -90,13 +90,13 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
     }
 
     /** Released verifiers refuse SOLD for an item without a sale, so it is a MISMATCH. */
-    private static boolean isOpenedUnsold(ItemFacts facts) {
+    private static boolean isOpenedUnsold(VerdictItemFacts facts) {
         return facts.status().equals(ItemState.RELEASED)
                 && facts.seal().unsealing().isPresent();
     }
 
     /** Checks the conditions in the order of {@link VerdictState}; the caller has handled mistyped and unknown codes. */
-    private static VerdictState state(ItemFacts facts, List<Reason> reasons) {
+    private static VerdictState state(VerdictItemFacts facts, List<Reason> reasons) {
         if (facts.recall().isPresent()) {
             return VerdictState.RECALLED;
         } else if (facts.isStolen()) {
@@ -124,13 +124,13 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
     }
 
     /** A sale stays true after the brand's last licence, and its buyer goes on reading it. */
-    private static boolean isRetiredUnsold(ItemFacts facts) {
+    private static boolean isRetiredUnsold(VerdictItemFacts facts) {
         return facts.retired()
                 && !facts.way().mark().isLoss()
                 && !facts.status().equals(ItemState.SOLD);
     }
 
-    private static boolean isExpiredUnsold(ItemFacts facts) {
+    private static boolean isExpiredUnsold(VerdictItemFacts facts) {
         return facts.status().equals(ItemState.RELEASED) && facts.label().isExpired();
     }
 
@@ -138,7 +138,7 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
         return reasons.stream().anyMatch(reason -> reason.question() == question && reason.answer() == answer);
     }
 
-    private static Reason status(ItemFacts facts) {
+    private static Reason status(VerdictItemFacts facts) {
         if (facts.recall().isPresent()) {
             return new Reason(Question.STATUS, Answer.DIFFERS, "status.recalled", "");
         }
@@ -179,7 +179,7 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
     }
 
     /** The status fits only while all shown parts are in order and the holder is authorised. */
-    private static Reason released(ItemFacts facts) {
+    private static Reason released(VerdictItemFacts facts) {
         if (facts.isInside(PublicPartView.Condition.RECALLED)) {
             return new Reason(Question.STATUS, Answer.NOT_CHECKED, PART_RECALLED, "");
         } else if (facts.isInside(PublicPartView.Condition.HELD)) {
@@ -191,7 +191,7 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
     }
 
     /** The place fits where the item was last recorded or sold and, before a sale, in the territory of its holder. A sold item may be anywhere. */
-    private static Reason place(ItemFacts facts, CheckLocation location) {
+    private static Reason place(VerdictItemFacts facts, CheckLocation location) {
         if (facts.owner().isPresent()) {
             return new Reason(Question.PLACE, Answer.NOT_CHECKED, OWNED, "");
         } else if (facts.status().equals(ItemState.CONSUMED)
@@ -209,7 +209,7 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
     }
 
     /** The arguments stay ISO codes, as programs expect them. */
-    private static Reason placeBeforeSale(ItemFacts facts, CheckLocation location) {
+    private static Reason placeBeforeSale(VerdictItemFacts facts, CheckLocation location) {
         ItemExpectedLocation way = facts.way();
         String last = facts.lastRegion();
         ItemExpectedLocation.Fit fit = way.fit(location);
@@ -260,7 +260,7 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
     }
 
     /** The answer depends on earlier checks, and on the brand's marks and alerts. It is the same for every consumer. */
-    private static Reason history(ItemFacts facts) {
+    private static Reason history(VerdictItemFacts facts) {
         CodeCopyMark mark = facts.history().mark();
         SuspicionScore score = facts.history().score();
         String points = String.valueOf(Math.round(score.total()));
@@ -283,7 +283,7 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
     }
 
     /** One keen owner makes many checks too, so they warn only after a crowded day. */
-    private static Reason belowAmber(ItemFacts facts) {
+    private static Reason belowAmber(VerdictItemFacts facts) {
         CheckHistory history = facts.history();
         boolean explained = history.mark() == CodeCopyMark.EXPLAINED;
         boolean often = explained

@@ -1,9 +1,9 @@
 package com.jitrace.app.exchange.route;
 
 import com.jitrace.app.extension.ConnectorDescription;
-import com.jitrace.app.extension.InstalledConnectors;
+import com.jitrace.app.extension.InstalledConnectorRegistry;
 import com.jitrace.app.limit.ReadMemoryBudget;
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.spi.connector.Connector;
 import com.jitrace.spi.connector.ConnectorSetting;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -23,26 +23,26 @@ public class ConnectorCaller {
     /** The shipped connectors stop before they take more. */
     private static final long HEAP_BYTES_MAX = 96L << 20;
 
-    private final InstalledConnectors connectors;
+    private final InstalledConnectorRegistry installedConnectorRegistry;
 
     @Inject
-    ConnectorCaller(InstalledConnectors connectors) {
-        this.connectors = connectors;
+    ConnectorCaller(InstalledConnectorRegistry installedConnectorRegistry) {
+        this.installedConnectorRegistry = installedConnectorRegistry;
     }
 
-    public boolean is(Route route, Class<? extends Connector> kind) {
+    public boolean is(IntegrationRoute route, Class<? extends Connector> kind) {
         return described(route.connector()).anyMatch(connector -> connector.is(kind));
     }
 
     /** @throws RouteException with the connector's own sentence, or if it is broken */
-    public <C extends Connector, T> T call(Route route, Class<C> kind, BiFunction<C, Map<String, String>, T> call) {
+    public <C extends Connector, T> T call(IntegrationRoute route, Class<C> kind, BiFunction<C, Map<String, String>, T> call) {
         return call(route.connector(), route::setting, kind, call);
     }
 
     /** The same for a call that parses a file or an answer of so many bytes; throws {@link com.jitrace.app.limit.NoFreeSlotException}. */
     public <C extends Connector, T> T read(
-            Route route, Class<C> kind, int bytes, BiFunction<C, Map<String, String>, T> call) {
-        try (WorkSlots.Slot memory =
+            IntegrationRoute route, Class<C> kind, int bytes, BiFunction<C, Map<String, String>, T> call) {
+        try (MemoryWorkSlots.Slot memory =
                 ReadMemoryBudget.reserve(Math.min(HEAP_BYTES_MAX, (long) bytes * HEAP_BYTES_PER_BYTE))) {
             return call(route, kind, call);
         }
@@ -72,17 +72,17 @@ public class ConnectorCaller {
                 .map(ConnectorSetting::id)
                 .distinct()
                 .collect(Collectors.toMap(id -> id, values));
-        InstalledConnectors.Outcome<T> outcome =
-                connectors.call(connectorId, kind, connector -> call.apply(connector, settings));
+        InstalledConnectorRegistry.Outcome<T> outcome =
+                installedConnectorRegistry.call(connectorId, kind, connector -> call.apply(connector, settings));
         return switch (outcome) {
-            case InstalledConnectors.Returned<T> returned -> returned.value();
-            case InstalledConnectors.Rejected<T> rejected ->
+            case InstalledConnectorRegistry.Returned<T> returned -> returned.value();
+            case InstalledConnectorRegistry.Rejected<T> rejected ->
                 throw new RouteException(RouteFault.worded(rejected.code(), rejected.why()));
-            case InstalledConnectors.Broken<T> broken -> throw new RouteException("routes.connector-broken");
+            case InstalledConnectorRegistry.Broken<T> broken -> throw new RouteException("routes.connector-broken");
         };
     }
 
     private Stream<ConnectorDescription> described(String id) {
-        return connectors.all().stream().filter(connector -> connector.id().equals(id));
+        return installedConnectorRegistry.all().stream().filter(connector -> connector.id().equals(id));
     }
 }

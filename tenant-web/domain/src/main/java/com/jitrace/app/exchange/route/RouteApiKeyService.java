@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.ApiKeyService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.KeyRequest;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.organisation.account.WorkOrigin;
+import com.jitrace.app.organisation.account.UserActionChannel;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -44,7 +44,7 @@ public class RouteApiKeyService {
     }
 
     /** Makes the key's holder the user of this request context. */
-    public void actFor(OrganisationId organisation, Route route) {
+    public void actFor(OrganisationId organisation, IntegrationRoute route) {
         String key = apiKeyAuthenticator.newestSuccessor(route.key());
         SignedInUser who = apiKeyAuthenticator
                 .holderById(key)
@@ -61,7 +61,7 @@ public class RouteApiKeyService {
             });
         }
         // a route can try again, so it is refused while the network stands still
-        user.actAs(who, WorkOrigin.REQUEST);
+        user.actAs(who, UserActionChannel.REQUEST);
     }
 
     AccessGrantor grantor() {

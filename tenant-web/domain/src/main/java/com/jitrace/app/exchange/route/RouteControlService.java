@@ -61,16 +61,16 @@ public class RouteControlService {
     }
 
     /** By name, without their secrets. */
-    public List<Route> all() {
+    public List<IntegrationRoute> all() {
         return asAdministrator(routeRepository::all);
     }
 
-    public Optional<Route> find(String id) {
+    public Optional<IntegrationRoute> find(String id) {
         return asAdministrator(() -> routeRepository.find(id));
     }
 
     /** Where the other system finds the route: a folder below the data folder, a path of this site, or its own address. */
-    public String address(Route route) {
+    public String address(IntegrationRoute route) {
         String path = unitOfWork.user().organisationId() + "/" + route.id();
         return switch (route.place()) {
             case FOLDER -> "exchange/" + path;
@@ -128,9 +128,9 @@ public class RouteControlService {
         dueRouteTask.wake(id);
     }
 
-    private boolean change(String id, Consumer<Route> change) {
+    private boolean change(String id, Consumer<IntegrationRoute> change) {
         return asAdministrator(() -> {
-            Optional<Route> route = routeRepository.find(id);
+            Optional<IntegrationRoute> route = routeRepository.find(id);
             route.ifPresent(one -> change.accept(one));
             return route.isPresent();
         });

@@ -3,7 +3,7 @@ package com.jitrace.app.exchange.route;
 import com.jitrace.app.exchange.route.RouteField.Input;
 import com.jitrace.app.exchange.route.RouteKind.Work;
 import com.jitrace.app.extension.ConnectorDescription;
-import com.jitrace.app.extension.InstalledConnectors;
+import com.jitrace.app.extension.InstalledConnectorRegistry;
 import com.jitrace.app.goods.movement.step.ImportableAct;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.spi.connector.FileConnector;
@@ -25,7 +25,7 @@ public class RouteKindRegistry {
     private final List<RouteKind> kinds = new ArrayList<>();
 
     @Inject
-    RouteKindRegistry(InstalledConnectors connectors) {
+    RouteKindRegistry(InstalledConnectorRegistry installedConnectorRegistry) {
         List<RouteTransportKind> in =
                 List.of(RouteTransportKind.FOLDER, RouteTransportKind.SFTP, RouteTransportKind.HOOK);
         List<RouteTransportKind> out = List.of(RouteTransportKind.FOLDER, RouteTransportKind.SFTP);
@@ -44,7 +44,7 @@ public class RouteKindRegistry {
                 RouteField.choice("format", List.of("csv", "xlsx")));
         addOwn("epcis-in", Work.EPCIS_IN, in, ON_FAULT);
         addOwn("epcis-out", Work.EPCIS_OUT, out, RouteField.choice("format", List.of("json", "xml")));
-        for (ConnectorDescription connector : connectors.all()) {
+        for (ConnectorDescription connector : installedConnectorRegistry.all()) {
             Stream.of(RouteTransportKind.values())
                     .filter(place -> serves(connector, place))
                     .forEach(place -> add(connector, place));
@@ -56,7 +56,7 @@ public class RouteKindRegistry {
     }
 
     /** @throws RouteException if the operator has removed its connector */
-    public RouteKind of(Route route) {
+    public RouteKind of(IntegrationRoute route) {
         return kinds.stream()
                 .filter(kind -> kind.connector().equals(route.connector()) && kind.place() == route.place())
                 .findFirst()

@@ -13,12 +13,12 @@ class RouteNotifications {
     @Produces
     DomainEventListener notifier(NotificationCreator notificationCreator) {
         return new Notifier("route-notifications", notificationCreator)
-                .on(ExchangeFailed.TYPE, ExchangeFailed.class, RouteNotifications::message);
+                .on(ExchangeFailedEvent.TYPE, ExchangeFailedEvent.class, RouteNotifications::message);
     }
 
-    private static Notifier.Message message(ExchangeFailed failed) {
+    private static Notifier.Message message(ExchangeFailedEvent failed) {
         return new NotificationRecipients.Administrators()
-                .get(ExchangeFailed.TYPE, failed.name(), "/console/routes.xhtml?id=" + failed.route())
+                .get(ExchangeFailedEvent.TYPE, failed.name(), "/console/routes.xhtml?id=" + failed.route())
                 .onceAnHour(failed.route() + "/");
     }
 }

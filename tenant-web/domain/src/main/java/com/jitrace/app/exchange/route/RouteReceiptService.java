@@ -39,7 +39,7 @@ public class RouteReceiptService {
     }
 
     /** Leaves the document to the next run; the caller has locked the route. */
-    public RouteReceipt queue(Route route, RouteDocument document) {
+    public RouteReceipt queue(IntegrationRoute route, RouteDocument document) {
         if (routeReceiptRepository.countQueued(route.id()) >= QUEUED_MAX) {
             throw new RouteException("routes.queue-full", QUEUED_MAX);
         }
@@ -47,21 +47,21 @@ public class RouteReceiptService {
     }
 
     /** Some of the route's receipts in this state. */
-    public List<RouteReceipt> inState(Route route, DocumentResult.State state) {
+    public List<RouteReceipt> inState(IntegrationRoute route, DocumentResult.State state) {
         return unitOfWork.inTransaction(() -> routeReceiptRepository.inState(route.id(), state));
     }
 
     /** Some that are open, and some of EPCIS documents that may have gone on since. */
-    public List<RouteReceipt> unsettled(Route route) {
+    public List<RouteReceipt> unsettled(IntegrationRoute route) {
         return unitOfWork.inTransaction(() -> routeReceiptRepository.unsettled(route.id()));
     }
 
-    public RouteReceipt issue(Route route, RouteDocument document, DocumentResult outcome) {
+    public RouteReceipt issue(IntegrationRoute route, RouteDocument document, DocumentResult outcome) {
         return unitOfWork.inTransaction(() -> issue(route, document, () -> outcome));
     }
 
     /** Does the work unless the document has its answer; work and receipt are one transaction, which must begin with this call. */
-    public RouteReceipt issue(Route route, RouteDocument document, Supplier<DocumentResult> work) {
+    public RouteReceipt issue(IntegrationRoute route, RouteDocument document, Supplier<DocumentResult> work) {
         routeRepository.lock(route.id());
         return routeReceiptRepository
                 .find(document.id())
@@ -70,7 +70,7 @@ public class RouteReceiptService {
     }
 
     /** Writes the receipt whether or not there is one; the caller has {@linkplain RouteRepository#lock locked} the route. */
-    public RouteReceipt replace(Route route, RouteDocument document, DocumentResult outcome) {
+    public RouteReceipt replace(IntegrationRoute route, RouteDocument document, DocumentResult outcome) {
         RouteReceipt receipt = new RouteReceipt(route.id(), document, outcome, unitOfWork.now());
         routeReceiptRepository.write(receipt);
         boolean rowsLeftOut = outcome.state() == DocumentResult.State.RECORDED
@@ -82,8 +82,8 @@ public class RouteReceiptService {
     }
 
     /** @param document its name, or "" when the route itself fails */
-    public void report(Route route, String document, List<RouteFault> faults) {
-        eventPublisher.publish(new ExchangeFailed(
+    public void report(IntegrationRoute route, String document, List<RouteFault> faults) {
+        eventPublisher.publish(new ExchangeFailedEvent(
                 unitOfWork.newId(),
                 route.id(),
                 route.name(),

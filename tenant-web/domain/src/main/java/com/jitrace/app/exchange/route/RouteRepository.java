@@ -25,11 +25,11 @@ public class RouteRepository {
         this.session = session;
     }
 
-    List<Route> all() {
+    List<IntegrationRoute> all() {
         return Sql.of("SELECT * FROM route ORDER BY name, id").list(session, RouteRepository::read);
     }
 
-    public Optional<Route> find(String id) {
+    public Optional<IntegrationRoute> find(String id) {
         return Sql.of("SELECT * FROM route WHERE id = ?", Sql.ascii(id)).list(session, RouteRepository::read).stream()
                 .findFirst();
     }
@@ -85,7 +85,7 @@ public class RouteRepository {
     }
 
     /** Leases the route that has been due longest. */
-    public Optional<Route> takeDue(long now) {
+    public Optional<IntegrationRoute> takeDue(long now) {
         return Sql.of(
                         "SELECT id FROM route WHERE paused = 0 AND GREATEST(due_at, lease_until) <= ? ORDER BY due_at LIMIT 1 FOR UPDATE",
                         now)
@@ -114,7 +114,7 @@ public class RouteRepository {
     }
 
     /** Fails if another web node has taken the route over. */
-    public void keepProgress(Route leased, String progress) {
+    public void keepProgress(IntegrationRoute leased, String progress) {
         if (Sql.of("SELECT id FROM route WHERE ? FOR UPDATE", isHeld(leased))
                 .texts(session)
                 .isEmpty()) {
@@ -125,7 +125,7 @@ public class RouteRepository {
     }
 
     /** A route that was woken during the run stays due. */
-    public void giveBack(Route leased, long now, long nextAt, List<RouteFault> faults) {
+    public void giveBack(IntegrationRoute leased, long now, long nextAt, List<RouteFault> faults) {
         Sql.of(
                         "UPDATE route SET due_at = IF(due_at = ?, ?, due_at), lease_until = 0, ran_at = ?, failures = ?, faults = ? WHERE ?",
                         leased.state().leaseUntil(),
@@ -137,12 +137,12 @@ public class RouteRepository {
                 .execute(session);
     }
 
-    private static Sql isHeld(Route leased) {
+    private static Sql isHeld(IntegrationRoute leased) {
         return Sql.of("id = ? AND lease_until = ?", leased.id(), leased.state().leaseUntil());
     }
 
-    private static Route read(ResultSet row) throws SQLException {
-        return new Route(
+    private static IntegrationRoute read(ResultSet row) throws SQLException {
+        return new IntegrationRoute(
                 row.getString("id"),
                 row.getString("name"),
                 row.getString("connector"),
@@ -151,7 +151,7 @@ public class RouteRepository {
                 row.getString("key_id"),
                 GrantorColumnQueries.read(row),
                 row.getInt("every_minutes"),
-                new Route.RunState(
+                new IntegrationRoute.RunState(
                         row.getBoolean("paused"),
                         row.getString("progress"),
                         row.getLong("ran_at"),

@@ -29,7 +29,7 @@ public class RouteSecretStore {
         this.routeRepository = routeRepository;
     }
 
-    public Route open(OrganisationId organisation, Route route) {
+    public IntegrationRoute open(OrganisationId organisation, IntegrationRoute route) {
         // read together, so that a new secret is never sent to the address that it replaces
         return databases
                 .inTransaction(
@@ -39,7 +39,7 @@ public class RouteSecretStore {
                             all.putAll(RouteJson.texts(new String(
                                     keyring.unwrapSecret(organisation, KIND, route.id(), stored.getValue()),
                                     StandardCharsets.UTF_8)));
-                            return new Route(
+                            return new IntegrationRoute(
                                     route.id(),
                                     route.name(),
                                     route.connector(),

@@ -53,9 +53,9 @@ public class RouteService {
 
     /** @param id "" for a new route. Connector, place and table of a route stay, because its progress is theirs */
     public Outcome save(String id, RouteForm form) {
-        List<Route> all = routeControlService.all();
+        List<IntegrationRoute> all = routeControlService.all();
         RequestOrigin.requireRecentFactor();
-        Optional<Route> stored =
+        Optional<IntegrationRoute> stored =
                 all.stream().filter(route -> route.id().equals(id)).findFirst();
         if (stored.isEmpty() && !id.isEmpty()) {
             return NotSaved.because("id", "routes.gone");
@@ -71,7 +71,7 @@ public class RouteService {
                 .orElseGet(() -> NotSaved.because("connector", "routes.form.kind"));
     }
 
-    private Outcome saveAs(RouteKind kind, Optional<Route> stored, RouteForm typed) {
+    private Outcome saveAs(RouteKind kind, Optional<IntegrationRoute> stored, RouteForm typed) {
         RouteForm form = routeFormValidator.complete(
                 kind,
                 typed,
@@ -95,7 +95,7 @@ public class RouteService {
             return NotSaved.because(
                     "key", form.key().isEmpty() ? "routes.form.no-new-key" : "routes.form.key", kind.scope());
         }
-        String id = stored.map(Route::id).orElseGet(unitOfWork::newId);
+        String id = stored.map(IntegrationRoute::id).orElseGet(unitOfWork::newId);
         return unitOfWork.inTransaction(() -> {
             routeSecretStore.save(id, kind, form.with(key.get(), form.settings()));
             routeRepository.setGrantor(id, grantor);

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param signingSecret "" if the group asks for no signature
  */
-record ChatCredentials(ChatFormat format, String address, String signingSecret) {
+record ChatCredentials(ChatServiceKind format, String address, String signingSecret) {
     /** WeCom takes 2,048 bytes, and the others more. */
     static final int TEXT_BYTES_MAX = 2_000;
 
@@ -50,11 +50,11 @@ record ChatCredentials(ChatFormat format, String address, String signingSecret) 
     OutboundRequest request(List<String> messages, Instant now) {
         JsonObjectBuilder body = format.body(messages);
         String target = address;
-        if (!signingSecret.isEmpty() && format == ChatFormat.DINGTALK) {
+        if (!signingSecret.isEmpty() && format == ChatServiceKind.DINGTALK) {
             String sign = WebhookSecretStore.hmac(bytes(signingSecret), now.toEpochMilli() + "\n" + signingSecret);
             target += (address.contains("?") ? "&" : "?") + "timestamp=" + now.toEpochMilli() + "&sign="
                     + URLEncoder.encode(sign, StandardCharsets.UTF_8);
-        } else if (!signingSecret.isEmpty() && format == ChatFormat.FEISHU) {
+        } else if (!signingSecret.isEmpty() && format == ChatServiceKind.FEISHU) {
             body.add("timestamp", Long.toString(now.getEpochSecond()))
                     .add("sign", WebhookSecretStore.hmac(bytes(now.getEpochSecond() + "\n" + signingSecret), ""));
         }

@@ -5,7 +5,7 @@ import com.jitrace.app.text.Language;
 import java.util.List;
 
 /** Which notifications a group chat gets, and how. */
-public record ChatSettings(ChatFormat format, Language language, List<NotificationTopic> topics) {
+public record ChatSettings(ChatServiceKind format, Language language, List<NotificationTopic> topics) {
     public ChatSettings {
         topics = topics.stream().distinct().sorted().toList();
     }

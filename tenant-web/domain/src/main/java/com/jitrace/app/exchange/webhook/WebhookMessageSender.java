@@ -138,7 +138,7 @@ class WebhookMessageSender {
                     guard.sendForExcerpt(call.request().limited(OutboundRequest.USUAL_TIMEOUT, ANSWER_BYTES_MAX));
             String text =
                     call.chat().map(chat -> chat.withoutSecrets(answer.text())).orElseGet(answer::text);
-            Optional<ChatFormat> format = call.chat().map(ChatCredentials::format);
+            Optional<ChatServiceKind> format = call.chat().map(ChatCredentials::format);
             Optional<Duration> pause = format.flatMap(chat -> chat.askedPause(answer));
             String refusal = format.filter(chat -> chat.refuses(answer)).isPresent() ? "webhook.chat-refused" : "";
             return new Tried(
@@ -190,7 +190,7 @@ class WebhookMessageSender {
                     WebhookRetrySchedule.ofMessage(failed.getFirst().id(), message.attempts());
             if (retry.isEmpty()) {
                 webhookMessageRepository.tried(message.id(), tried.attempt(), WebhookLogEntry.State.FAILED, now);
-                publish(webhook, WebhookFailed.Kind.GIVEN_UP);
+                publish(webhook, WebhookFailedEvent.Kind.GIVEN_UP);
             } else {
                 webhookMessageRepository.tried(
                         message.id(),
@@ -198,7 +198,7 @@ class WebhookMessageSender {
                         WebhookLogEntry.State.PENDING,
                         now + retry.get().toMillis());
                 if (now - since >= NOTIFIED_AFTER.toMillis()) {
-                    publish(webhook, WebhookFailed.Kind.FAILING);
+                    publish(webhook, WebhookFailedEvent.Kind.FAILING);
                 }
             }
         }
@@ -206,10 +206,10 @@ class WebhookMessageSender {
 
     void switchOff(Webhook webhook, Webhook.State why) {
         webhookRepository.setState(webhook.id(), why);
-        publish(webhook, WebhookFailed.Kind.SWITCHED_OFF);
+        publish(webhook, WebhookFailedEvent.Kind.SWITCHED_OFF);
     }
 
-    private void publish(Webhook webhook, WebhookFailed.Kind kind) {
-        eventPublisher.publish(new WebhookFailed(webhook.id(), webhook.label(), kind, clock.millis()));
+    private void publish(Webhook webhook, WebhookFailedEvent.Kind kind) {
+        eventPublisher.publish(new WebhookFailedEvent(webhook.id(), webhook.label(), kind, clock.millis()));
     }
 }

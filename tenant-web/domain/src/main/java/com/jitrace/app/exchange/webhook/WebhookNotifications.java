@@ -13,10 +13,10 @@ class WebhookNotifications {
     @Produces
     DomainEventListener notifier(NotificationCreator notificationCreator) {
         return new Notifier("webhook-notifications", notificationCreator)
-                .on(WebhookFailed.TYPE, WebhookFailed.class, WebhookNotifications::message);
+                .on(WebhookFailedEvent.TYPE, WebhookFailedEvent.class, WebhookNotifications::message);
     }
 
-    private static Notifier.Message message(WebhookFailed failed) {
+    private static Notifier.Message message(WebhookFailedEvent failed) {
         String kind = switch (failed.kind()) {
             case FAILING -> "webhook.failing";
             case GIVEN_UP -> "webhook.given-up";

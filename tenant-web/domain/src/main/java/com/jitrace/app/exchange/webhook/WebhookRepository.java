@@ -160,7 +160,7 @@ public class WebhookRepository {
         Optional<ChatSettings> chat = format.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ChatSettings(
-                        ChatFormat.valueOf(format),
+                        ChatServiceKind.valueOf(format),
                         new Language(row.getString("chat_language")),
                         types.stream().map(NotificationTopic::valueOf).toList()));
         return new Webhook(

@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.webhook;
 
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.TeamService;
@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
 @Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class WebhookResendService {
     /** A test holds a thread of the server until the receiver answers. */
-    private static final WorkSlots TESTS = new WorkSlots("webhook tests", 8, 2_000);
+    private static final MemoryWorkSlots TESTS = new MemoryWorkSlots("webhook tests", 8, 2_000);
 
     private final UnitOfWork unitOfWork;
     private final TeamService teamService;

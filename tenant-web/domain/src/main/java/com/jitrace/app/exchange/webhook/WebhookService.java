@@ -74,7 +74,7 @@ public class WebhookService {
     }
 
     /** It gets the notifications from now on. */
-    public Outcome add(ChatForm form) {
+    public Outcome add(ChatWebhookForm form) {
         SignedInUser admin = webhookUpdater.administrator();
         Optional<NotSaved> fault = addressFault(form.url()).or(form::fault);
         if (fault.isPresent()) {
@@ -100,7 +100,7 @@ public class WebhookService {
     }
 
     /** The same for a chat. Pending messages keep their language. */
-    public Optional<NotSaved> change(String id, ChatForm form) {
+    public Optional<NotSaved> change(String id, ChatWebhookForm form) {
         SignedInUser admin = webhookUpdater.administrator();
         boolean keepsAddress = form.url().isEmpty()
                 || webhookUpdater
@@ -124,7 +124,7 @@ public class WebhookService {
     }
 
     /** A format never changes, because the address and the pending messages belong to it. */
-    private Optional<NotSaved> formatFault(SignedInUser admin, String id, Optional<ChatFormat> format) {
+    private Optional<NotSaved> formatFault(SignedInUser admin, String id, Optional<ChatServiceKind> format) {
         return webhookUpdater
                 .find(admin, id)
                 .filter(webhook -> !webhook.chat().map(ChatSettings::format).equals(format))

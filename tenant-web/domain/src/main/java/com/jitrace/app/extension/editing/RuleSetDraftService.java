@@ -1,6 +1,6 @@
 package com.jitrace.app.extension.editing;
 
-import com.jitrace.app.extension.InstalledPacks;
+import com.jitrace.app.extension.InstalledPackRegistry;
 import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
@@ -29,13 +29,13 @@ public class RuleSetDraftService {
 
     private final UnitOfWork unitOfWork;
     private final RuleSetRepository ruleSets;
-    private final InstalledPacks installed;
+    private final InstalledPackRegistry installedPackRegistry;
 
     @Inject
-    RuleSetDraftService(UnitOfWork unitOfWork, RuleSetRepository ruleSets, InstalledPacks installed) {
+    RuleSetDraftService(UnitOfWork unitOfWork, RuleSetRepository ruleSets, InstalledPackRegistry installedPackRegistry) {
         this.unitOfWork = unitOfWork;
         this.ruleSets = ruleSets;
-        this.installed = installed;
+        this.installedPackRegistry = installedPackRegistry;
     }
 
     /** A field of products or lots applies at once, unless only the draft has it. */
@@ -96,14 +96,14 @@ public class RuleSetDraftService {
 
     /** The installed packs that have a template. */
     public List<PackDescription> templates() {
-        return installed.all().stream()
-                .filter(pack -> installed.template(pack.id()).isPresent())
+        return installedPackRegistry.all().stream()
+                .filter(pack -> installedPackRegistry.template(pack.id()).isPresent())
                 .toList();
     }
 
     /** Adds the fields, steps and rules of an installed pack's template. Those with an id that the brand has stay as they are. */
     public SaveResult copyTemplate(String pack) {
-        return installed
+        return installedPackRegistry
                 .template(pack)
                 .map(template ->
                         change(file -> new PackFileEdits.Edited(PackFileEdits.adding(file, template), ""), false))

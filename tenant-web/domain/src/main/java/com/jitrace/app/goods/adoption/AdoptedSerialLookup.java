@@ -7,7 +7,7 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.goods.serial.store.SerialIndex;
-import com.jitrace.app.goods.serial.store.SerialSecret;
+import com.jitrace.app.goods.serial.store.SerialCipher;
 import com.jitrace.app.goods.serial.store.SerialTextReader;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.readmodel.BatchQueries;
@@ -61,7 +61,7 @@ public class AdoptedSerialLookup {
     public Optional<SerialOpening> open(IssuedItem item) {
         return index.adoption(item.ref())
                 .flatMap(adoption -> anchorLeaf(adoption).map(leaf -> {
-                    int block = item.index() / SerialSecret.BLOCK_SERIALS;
+                    int block = item.index() / SerialCipher.BLOCK_SERIALS;
                     SerialMerkleLeaves leaves = new SerialMerkleLeaves(
                             serialTextReader.secret(item.brand()).orElseThrow(),
                             adoption,

@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
-import com.jitrace.app.sync.outbox.SubmissionRefused;
+import com.jitrace.app.sync.outbox.SubmissionRefusedEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -52,12 +52,12 @@ class FailedAdoptionListener implements DomainEventListener, ScheduledTask {
 
     @Override
     public Set<String> types() {
-        return Set.of(SubmissionRefused.TYPE);
+        return Set.of(SubmissionRefusedEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
-        SubmissionRefused refused = event.as(SubmissionRefused.class);
+        SubmissionRefusedEvent refused = event.as(SubmissionRefusedEvent.class);
         if (refused.subject().equals("issue")) {
             databases.inTransaction(brand, () -> serialAdoptionRepository.giveUpOfSubmission(refused.submission()));
         }

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.adoption;
 
 import com.jitrace.app.goods.serial.store.SerialIndexEntry;
-import com.jitrace.app.goods.serial.store.SerialSecret;
+import com.jitrace.app.goods.serial.store.SerialCipher;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** Divides the entries of a long list by their hashes into parts that can be sorted in memory. Its file has no name, so a killed process leaves nothing. */
 final class HashPartitioner implements Closeable {
     private static final int ENTRIES_PER_PART = 50_000;
-    private static final int PAGE_BYTES = 1_024 * (SerialSecret.HASH_BYTES + Integer.BYTES);
+    private static final int PAGE_BYTES = 1_024 * (SerialCipher.HASH_BYTES + Integer.BYTES);
 
     /** @param pages the positions of the full ones in the file */
     private record HashPart(ByteBuffer last, List<Long> pages) {}

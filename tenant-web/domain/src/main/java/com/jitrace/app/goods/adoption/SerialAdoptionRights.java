@@ -2,7 +2,7 @@ package com.jitrace.app.goods.adoption;
 
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
-import com.jitrace.app.goods.serial.AuthorisedMakers;
+import com.jitrace.app.goods.serial.AuthorisedProducers;
 import com.jitrace.app.goods.serial.SerialGuessability;
 import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.organisation.account.AccountService;
@@ -76,7 +76,7 @@ class SerialAdoptionRights {
             return Optional.of(new Right(product, who, "", random || who.has(Role.BRAND_ADMIN)))
                     .filter(own -> who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER));
         }
-        AuthorisedMakers makers = new AuthorisedMakers(
+        AuthorisedProducers makers = new AuthorisedProducers(
                 unitOfWork.readDatabaseOf(party.tenant(), readModelQueries::authorisations), unitOfWork.now());
         return permit.filter(one -> makers.makes(party.id(), product.id()))
                 .flatMap(one -> accountService.byId(one.grantedBy()))

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.adoption;
 import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.serial.SerialAdoption;
-import com.jitrace.app.goods.serial.store.SerialSecret;
+import com.jitrace.app.goods.serial.store.SerialCipher;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -76,7 +76,7 @@ public class SerialAdoptionService {
     /** @param lists of one brand */
     SaveResult adopt(List<SerialList> lists) {
         OrganisationId brand = lists.getFirst().right.brand();
-        SerialSecret secret = serialAdoptionWriter.secret(brand);
+        SerialCipher secret = serialAdoptionWriter.secret(brand);
         Map<SerialAdoption, SerialList> drafts = new LinkedHashMap<>();
         lists.forEach(list -> drafts.put(serialAdoptionWriter.draft(list.right, list.form, list.count()), list));
         try {

@@ -12,7 +12,7 @@ import com.jitrace.app.goods.serial.SerialRow;
 import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.goods.serial.store.SerialIndexEntry;
 import com.jitrace.app.goods.serial.store.SerialIndexRepository;
-import com.jitrace.app.goods.serial.store.SerialSecret;
+import com.jitrace.app.goods.serial.store.SerialCipher;
 import com.jitrace.app.goods.serial.store.SerialTextReader;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -73,8 +73,8 @@ class SerialAdoptionWriter {
     }
 
     /** Creates it the first time; call it outside transactions. */
-    SerialSecret secret(OrganisationId brand) {
-        Supplier<Optional<SerialSecret>> read = () -> serialTextReader.secret(brand);
+    SerialCipher secret(OrganisationId brand) {
+        Supplier<Optional<SerialCipher>> read = () -> serialTextReader.secret(brand);
         return unitOfWork.readDatabaseOf(brand, read).orElseGet(() -> {
             unitOfWork.inDatabaseOf(brand, () -> serialTextReader.createSecret(brand));
             return unitOfWork.readDatabaseOf(brand, read).orElseThrow();
@@ -161,7 +161,7 @@ class SerialAdoptionWriter {
     }
 
     /** The index cannot see that such a mark has an item already, which a second one would hide. */
-    void refuseAdoptedWithoutLot(SerialSecret secret, SerialAdoption adoption, List<SerialRow> serials) {
+    void refuseAdoptedWithoutLot(SerialCipher secret, SerialAdoption adoption, List<SerialRow> serials) {
         Map<PrintedSerial, Integer> rows = new HashMap<>();
         serials.forEach(one ->
                 adoption.serial(one.text()).withoutLot().ifPresent(shorter -> rows.putIfAbsent(shorter, one.row())));
@@ -175,7 +175,7 @@ class SerialAdoptionWriter {
 
     /** All writes of a list that fits into one transaction; returns the submission of its batch. */
     long write(
-            SerialSecret secret, SerialAdoption adoption, SerialAdoptionRights.Right right, List<SerialRow> serials) {
+            SerialCipher secret, SerialAdoption adoption, SerialAdoptionRights.Right right, List<SerialRow> serials) {
         OrganisationId brand = right.brand();
 
         refuseAdoptedWithoutLot(secret, adoption, serials);
@@ -191,7 +191,7 @@ class SerialAdoptionWriter {
                                 hasher.apply(serials.get(item).text()), item))
                         .toList());
         List<Hash> roots = new ArrayList<>();
-        for (int from = 0; from < adoption.count(); from += SerialSecret.BLOCK_SERIALS) {
+        for (int from = 0; from < adoption.count(); from += SerialCipher.BLOCK_SERIALS) {
             roots.add(new SerialMerkleLeaves(secret, adoption, roots.size(), serials.subList(from, adoption.count()))
                     .root());
         }

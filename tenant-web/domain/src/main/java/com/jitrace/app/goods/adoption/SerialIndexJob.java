@@ -5,7 +5,7 @@ import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.SerialRow;
 import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.goods.serial.store.SerialIndexEntry;
-import com.jitrace.app.goods.serial.store.SerialSecret;
+import com.jitrace.app.goods.serial.store.SerialCipher;
 import com.jitrace.app.goods.serial.store.SerialTextReader;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
@@ -97,7 +97,7 @@ class SerialIndexJob implements JobHandler {
             eachBlock(run, adoption, Phase.HASH, (number, serials) -> {
                 for (int at = 0; at < serials.size(); at++) {
                     parts.add(SerialIndexEntry.of(
-                            hasher.apply(serials.get(at).text()), number * SerialSecret.BLOCK_SERIALS + at));
+                            hasher.apply(serials.get(at).text()), number * SerialCipher.BLOCK_SERIALS + at));
                 }
             });
             int indexed =
@@ -119,7 +119,7 @@ class SerialIndexJob implements JobHandler {
     }
 
     private void commit(JobRun run, SerialAdoption adoption) throws IOException, InterruptedException {
-        SerialSecret secret = serialAdoptionWriter.secret(run.organisation());
+        SerialCipher secret = serialAdoptionWriter.secret(run.organisation());
         List<Hash> roots = new ArrayList<>();
         eachBlock(
                 run,
@@ -140,9 +140,9 @@ class SerialIndexJob implements JobHandler {
     }
 
     private void eachBlock(JobRun run, SerialAdoption adoption, Phase phase, BlockWork work) throws IOException {
-        for (int next = 0; next * SerialSecret.BLOCK_SERIALS < adoption.count(); next += BLOCKS_PER_QUERY_MAX) {
+        for (int next = 0; next * SerialCipher.BLOCK_SERIALS < adoption.count(); next += BLOCKS_PER_QUERY_MAX) {
             int first = next;
-            phase.report(run, adoption, (long) first * SerialSecret.BLOCK_SERIALS);
+            phase.report(run, adoption, (long) first * SerialCipher.BLOCK_SERIALS);
             for (Map.Entry<Integer, List<SerialRow>> block : databases
                     .readOnly(
                             run.organisation(),

@@ -5,7 +5,7 @@ import com.jitrace.app.table.DamagedIdentifierDetector;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.IdentifierCells;
 import com.jitrace.app.table.NonDataRowDetector;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.TextEncoding;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -114,7 +114,7 @@ final class SerialLineReader {
             String serial = reader.apply(text);
             Optional<String> doubt = asWritten ? Optional.empty() : doubts.about(serial);
             // SerialListOptions refuses a shortened number, whatever the sender says
-            if (doubt.isPresent() && !Table.isShortened(serial)) {
+            if (doubt.isPresent() && !ImportTable.isShortened(serial)) {
                 throw new AdoptionRefusedException(at, doubt.get(), SerialImporter.SERIAL, FieldFault.cut(serial));
             }
             serials.accept(serial, at);

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.adoption;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.SerialRow;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -21,7 +21,7 @@ public record SerialListOptions(boolean withGtin, boolean random) {
     SerialRow read(String gtin, int row, String cell) {
         if (PLAIN.matcher(cell).matches()) {
             return new SerialRow(row, cell);
-        } else if (Table.isShortened(cell) || Table.isError(cell)) {
+        } else if (ImportTable.isShortened(cell) || ImportTable.isError(cell)) {
             throw new AdoptionRefusedException(row, "serials.shortened", cell);
         }
         Optional<PrintedSerial> scanned = ScannedLabelText.printed(cell);

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.code.CommitmentTree;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.SerialRow;
-import com.jitrace.app.goods.serial.store.SerialSecret;
+import com.jitrace.app.goods.serial.store.SerialCipher;
 import com.jitrace.chain.merkle.Hash;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +21,7 @@ final class SerialMerkleLeaves implements IntFunction<byte[]> {
     private final List<SerialRow> serials;
     private final byte[] salts;
 
-    SerialMerkleLeaves(SerialSecret secret, SerialAdoption adoption, int block, List<SerialRow> serials) {
+    SerialMerkleLeaves(SerialCipher secret, SerialAdoption adoption, int block, List<SerialRow> serials) {
         this.adoption = adoption;
         this.block = block;
         this.serials = serials;
@@ -33,18 +33,18 @@ final class SerialMerkleLeaves implements IntFunction<byte[]> {
     }
 
     PrintedSerial serial(int index) {
-        return adoption.serial(serials.get(index % SerialSecret.BLOCK_SERIALS).text());
+        return adoption.serial(serials.get(index % SerialCipher.BLOCK_SERIALS).text());
     }
 
     byte[] salt(int index) {
-        int from = index % SerialSecret.BLOCK_SERIALS * SerialSecret.SALT_BYTES;
-        return Arrays.copyOfRange(salts, from, from + SerialSecret.SALT_BYTES);
+        int from = index % SerialCipher.BLOCK_SERIALS * SerialCipher.SALT_BYTES;
+        return Arrays.copyOfRange(salts, from, from + SerialCipher.SALT_BYTES);
     }
 
     @Override
     public byte[] apply(int index) {
         byte[] named = (adoption.ref() + "/" + index + " " + serial(index).name()).getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.allocate(TAG.length + SerialSecret.SALT_BYTES + named.length)
+        return ByteBuffer.allocate(TAG.length + SerialCipher.SALT_BYTES + named.length)
                 .put(TAG)
                 .put(salt(index))
                 .put(named)

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.adoption;
 import com.jitrace.app.goods.code.CodeQuotaCalculator;
 import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
-import com.jitrace.app.goods.serial.store.SerialSecret;
+import com.jitrace.app.goods.serial.store.SerialCipher;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.job.JobRequest;
@@ -23,7 +23,7 @@ import java.util.List;
 public class SerialUploadService {
     public static final int SERIALS_MAX = 10_000_000;
 
-    private static final int SERIALS_PER_TRANSACTION = 400 * SerialSecret.BLOCK_SERIALS;
+    private static final int SERIALS_PER_TRANSACTION = 400 * SerialCipher.BLOCK_SERIALS;
 
     private final UnitOfWork unitOfWork;
     private final SerialAdoptionService serialAdoptionService;
@@ -68,7 +68,7 @@ public class SerialUploadService {
     /** What a broken connection leaves behind is given up by {@link FailedAdoptionListener}. */
     private SaveResult upload(SerialList list, SerialAdoption adoption, boolean asWritten, InputStream file)
             throws IOException {
-        SerialSecret secret = serialAdoptionWriter.secret(list.right.brand());
+        SerialCipher secret = serialAdoptionWriter.secret(list.right.brand());
         long licensed = unitOfWork.inTransaction(() -> {
             serialAdoptionRepository.add(adoption);
             return codeQuotaCalculator.left();
@@ -93,7 +93,7 @@ public class SerialUploadService {
         }
     }
 
-    private void store(SerialSecret secret, SerialAdoption adoption, SerialList list) {
+    private void store(SerialCipher secret, SerialAdoption adoption, SerialList list) {
         unitOfWork.inTransaction(() -> {
             if (!serialAdoptionRepository.isUploading(adoption.ref())) {
                 throw new AdoptionRefusedException(0, "serials.too-slow");

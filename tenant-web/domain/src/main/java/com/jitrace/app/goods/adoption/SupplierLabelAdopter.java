@@ -6,7 +6,7 @@ import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.SerialRow;
 import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.goods.serial.store.SerialIndexRepository;
-import com.jitrace.app.goods.serial.store.SerialSecret;
+import com.jitrace.app.goods.serial.store.SerialCipher;
 import com.jitrace.app.goods.serial.store.SerialTextReader;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -123,7 +123,7 @@ public class SupplierLabelAdopter {
                 .find(ref)
                 .filter(one -> one.state() == SerialAdoption.Stage.SENT)
                 .ifPresent(adoption -> {
-                    SerialSecret secret = serialTextReader.secret(brand).orElseThrow();
+                    SerialCipher secret = serialTextReader.secret(brand).orElseThrow();
                     List<String> labels = items.stream()
                             .mapToObj(item -> serialTextReader
                                     .ofItem(brand, adoption, item)

@@ -46,7 +46,7 @@ public class DeliveryConfirmationService {
             long items = deliveryConfirmationQueries.itemsOnTheWay(party, batch);
             if (items > 0) {
                 deliveryConfirmationQueries.confirm(party, batch, unitOfWork.now());
-                eventPublisher.publish(new DeliveriesConfirmed(unitOfWork.newId(), party));
+                eventPublisher.publish(new DeliveriesConfirmedEvent(unitOfWork.newId(), party));
                 log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.DELIVERY_CONFIRMED, name + ": " + items);
             }
             return items;
@@ -61,7 +61,7 @@ public class DeliveryConfirmationService {
                 return false;
             }
             partnershipRepository.setSilent(party, silent);
-            eventPublisher.publish(new DeliveriesConfirmed(unitOfWork.newId(), party));
+            eventPublisher.publish(new DeliveriesConfirmedEvent(unitOfWork.newId(), party));
             return true;
         });
     }

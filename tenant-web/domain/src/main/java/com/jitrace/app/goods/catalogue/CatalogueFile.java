@@ -7,7 +7,7 @@ import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.MappedTable.FieldRow;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.LocalisableMessage;
@@ -60,12 +60,12 @@ final class CatalogueFile {
     }
 
     /** @param prefixes the brand's GS1 company prefixes */
-    static Table table(byte[] bytes, String prefixes) throws UnreadableTableException {
+    static ImportTable table(byte[] bytes, String prefixes) throws UnreadableTableException {
         return ShopExportReader.read(bytes, KIND, prefixes);
     }
 
     /** Each header in the form of an attribute is a field too, so that a mistyped one is a fault. */
-    static List<ImportField> fields(Table table, List<PackFieldSet> offered) {
+    static List<ImportField> fields(ImportTable table, List<PackFieldSet> offered) {
         Map<String, ImportField> fields = new LinkedHashMap<>();
         FIELDS.forEach(field -> fields.put(field.id(), field));
         ShopCatalogueColumns.FIELDS.forEach(field -> fields.put(field.id(), field));

@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.MappedTable;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.table.VoidedRowMark;
 import com.jitrace.app.text.LocalisableMessage;
@@ -48,12 +48,12 @@ public class CatalogueImporter implements Importer {
     }
 
     @Override
-    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
+    public ImportTable read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
         return CatalogueFile.table(bytes, productValidator.prefixes());
     }
 
     @Override
-    public List<ImportField> fields(Table table, ImportOptions options) {
+    public List<ImportField> fields(ImportTable table, ImportOptions options) {
         return CatalogueFile.fields(table, productPackFields.offered());
     }
 

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.text.MeasureWord;
+import com.jitrace.app.text.ChineseMeasureWord;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
@@ -102,9 +102,9 @@ public class Product {
 
     /** Why this cannot be a product's unit. */
     public static Optional<FieldFault> unitFault(String unit) {
-        return MeasureWord.isValid(unit)
+        return ChineseMeasureWord.isValid(unit)
                 ? Optional.empty()
-                : Optional.of(FieldFault.of("unit", "product.unit-bad", MeasureWord.CHARACTERS_MAX));
+                : Optional.of(FieldFault.of("unit", "product.unit-bad", ChineseMeasureWord.CHARACTERS_MAX));
     }
 
     public String name() {

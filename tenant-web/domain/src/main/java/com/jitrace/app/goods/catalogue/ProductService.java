@@ -17,7 +17,7 @@ import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.SaveResult;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -98,7 +98,7 @@ public class ProductService {
 
     /** Stores a catalogue that comes with the product, such as the demo's. Uploaded ones go through {@link CatalogueImporter}. */
     public Import take(String csv) {
-        Table table = Table.parse(csv);
+        ImportTable table = ImportTable.parse(csv);
         ImportFileCheck check = ImportFileCheck.of(
                 new MappedTable(table, CatalogueFile.fields(table, List.of()), ColumnChoices.NONE), ImportOptions.NONE);
         List<CatalogueFile.Row> rows = productValidator.rows(check);

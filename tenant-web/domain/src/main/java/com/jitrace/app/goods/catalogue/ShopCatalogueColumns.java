@@ -5,9 +5,9 @@ import com.jitrace.app.outbound.OutboundPolicy;
 import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.MappedTable.FieldRow;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.text.LocalisableMessage;
-import com.jitrace.app.text.MeasureWord;
+import com.jitrace.app.text.ChineseMeasureWord;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -44,7 +44,7 @@ final class ShopCatalogueColumns {
     /** "" if the row has none. Shopify guards one that looks like a number with an apostrophe. */
     String sku(FieldRow row) {
         String sku = row.text(SKU).replaceFirst("^'", "");
-        if (sku.length() > Product.SKU_CHARACTERS_MAX || Table.isError(sku) || Table.isShortened(sku)) {
+        if (sku.length() > Product.SKU_CHARACTERS_MAX || ImportTable.isError(sku) || ImportTable.isShortened(sku)) {
             check.note(LocalisableMessage.of("table.sku-bad", row.line(), sku, Product.SKU_CHARACTERS_MAX));
             return "";
         }
@@ -56,10 +56,10 @@ final class ShopCatalogueColumns {
 
     /** "" if the row has none. */
     String unit(FieldRow row) {
-        if (MeasureWord.isValid(row.text(UNIT))) {
+        if (ChineseMeasureWord.isValid(row.text(UNIT))) {
             return row.text(UNIT);
         }
-        check.noteOnce(LocalisableMessage.of("table.measure-bad", MeasureWord.CHARACTERS_MAX));
+        check.noteOnce(LocalisableMessage.of("table.measure-bad", ChineseMeasureWord.CHARACTERS_MAX));
         return "";
     }
 

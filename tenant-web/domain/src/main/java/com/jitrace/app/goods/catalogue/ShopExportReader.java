@@ -2,7 +2,7 @@ package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.ImportTableLimits;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.text.SpellingNormaliser;
@@ -47,7 +47,7 @@ final class ShopExportReader {
     private static final Pattern BARCODE_TYPE = Pattern.compile("^'?[A-Za-z][-\\w]{0,15}:\\s*");
 
     private final String prefixes;
-    private final Table table;
+    private final ImportTable table;
     private final int handle;
     private final int barcode;
     private final int name;
@@ -58,7 +58,7 @@ final class ShopExportReader {
     private final List<Integer> options;
     private final Map<String, String> plainTexts = new HashMap<>();
 
-    private ShopExportReader(Table table, String prefixes) {
+    private ShopExportReader(ImportTable table, String prefixes) {
         this.prefixes = prefixes;
         this.table = table;
         handle = column(table, HANDLES);
@@ -72,9 +72,9 @@ final class ShopExportReader {
     }
 
     /** Any other table stays as it is. An export may be larger than other catalogues, because it has HTML and a row for each picture. */
-    static Table read(byte[] bytes, ImportTableLimits kind, String prefixes) throws UnreadableTableException {
+    static ImportTable read(byte[] bytes, ImportTableLimits kind, String prefixes) throws UnreadableTableException {
         try {
-            Table table = kind.read(bytes);
+            ImportTable table = kind.read(bytes);
             return asCatalogue(table, prefixes).orElse(table);
         } catch (UnreadableTableException refusal) {
             if (!FAULTS_OF_SIZE.contains(refusal.fault().code())) {
@@ -86,7 +86,7 @@ final class ShopExportReader {
         }
     }
 
-    private static Optional<Table> readLarge(byte[] bytes, ImportTableLimits kind, String prefixes) {
+    private static Optional<ImportTable> readLarge(byte[] bytes, ImportTableLimits kind, String prefixes) {
         try {
             return asCatalogue(
                     new ImportTableLimits(
@@ -102,7 +102,7 @@ final class ShopExportReader {
         }
     }
 
-    private static Optional<Table> asCatalogue(Table table, String prefixes) throws UnreadableTableException {
+    private static Optional<ImportTable> asCatalogue(ImportTable table, String prefixes) throws UnreadableTableException {
         ShopExportReader export = new ShopExportReader(table, prefixes);
         boolean known = export.handle >= 0 || column(table, Set.of(WOOCOMMERCE_BARCODE)) >= 0;
         if (!known || export.barcode < 0 || export.name < 0) {
@@ -124,7 +124,7 @@ final class ShopExportReader {
         return TAG.matcher(text).find();
     }
 
-    private static int column(Table table, Set<String> names) {
+    private static int column(ImportTable table, Set<String> names) {
         return IntStream.range(0, table.header().size())
                 .filter(column ->
                         names.contains(SpellingNormaliser.fold(table.header().get(column))))
@@ -132,9 +132,9 @@ final class ShopExportReader {
                 .orElse(-1);
     }
 
-    private Table catalogue() {
+    private ImportTable catalogue() {
         Map<String, List<List<String>>> products =
-                table.rows().stream().collect(Collectors.groupingBy(row -> Table.cell(row, handle)));
+                table.rows().stream().collect(Collectors.groupingBy(row -> ImportTable.cell(row, handle)));
         List<List<String>> rows = new ArrayList<>();
         Map<String, List<String>> parents = parents();
         List<Integer> lines = new ArrayList<>();
@@ -144,16 +144,16 @@ final class ShopExportReader {
                 rows.add(row); // the check names it
                 lines.add(table.line(number));
             } else if (!gtin(row.get(barcode)).isEmpty()) {
-                String product = Table.cell(row, handle);
+                String product = ImportTable.cell(row, handle);
                 rows.add(variant(
                         row,
                         product.isEmpty()
-                                ? List.of(parents.getOrDefault(Table.cell(row, parent), row))
+                                ? List.of(parents.getOrDefault(ImportTable.cell(row, parent), row))
                                 : products.getOrDefault(product, List.of(row))));
                 lines.add(table.line(number));
             }
         }
-        Table read = new Table(header(), rows, lines, table.notes()).with(LocalisableMessage.of("table.shop"));
+        ImportTable read = new ImportTable(header(), rows, lines, table.notes()).with(LocalisableMessage.of("table.shop"));
         int leftOut = table.rows().size() - rows.size();
         return leftOut == 0 ? read : read.with(LocalisableMessage.of("table.shop-left-out", leftOut));
     }
@@ -164,8 +164,8 @@ final class ShopExportReader {
         int sku = column(table, Set.of("sku"));
         Map<String, List<String>> parents = new HashMap<>();
         for (List<String> row : table.rows()) {
-            parents.put("id:" + Table.cell(row, id), row);
-            parents.put(Table.cell(row, sku), row);
+            parents.put("id:" + ImportTable.cell(row, id), row);
+            parents.put(ImportTable.cell(row, sku), row);
         }
         parents.remove("");
         return parents;
@@ -231,11 +231,11 @@ final class ShopExportReader {
     /** The variant's own picture, then those of its product that do not show another variant. */
     private String pictures(List<String> row, List<List<String>> product) {
         Set<String> ofVariants =
-                product.stream().map(other -> Table.cell(other, variantPicture)).collect(Collectors.toSet());
+                product.stream().map(other -> ImportTable.cell(other, variantPicture)).collect(Collectors.toSet());
         return Stream.concat(
-                        Stream.of(Table.cell(row, handle >= 0 ? variantPicture : picture)),
+                        Stream.of(ImportTable.cell(row, handle >= 0 ? variantPicture : picture)),
                         product.stream()
-                                .map(other -> Table.cell(other, picture))
+                                .map(other -> ImportTable.cell(other, picture))
                                 .filter(address -> !ofVariants.contains(address)))
                 .filter(address -> !address.isEmpty())
                 .distinct()
@@ -244,12 +244,12 @@ final class ShopExportReader {
     }
 
     private static String ownOrFirst(List<String> row, List<List<String>> product, int column) {
-        return row.get(column).isEmpty() ? Table.cell(product.getFirst(), column) : row.get(column);
+        return row.get(column).isEmpty() ? ImportTable.cell(product.getFirst(), column) : row.get(column);
     }
 
     private String optionsOf(List<String> row) {
         return options.stream()
-                .map(column -> Table.cell(row, column))
+                .map(column -> ImportTable.cell(row, column))
                 .filter(value -> !value.isEmpty())
                 .collect(Collectors.joining(", "));
     }

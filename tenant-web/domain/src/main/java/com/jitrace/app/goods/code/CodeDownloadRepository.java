@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.code;
 
 import com.jitrace.app.organisation.persistence.RowLocks;
-import com.jitrace.app.organisation.tenancy.RestoredLinks;
+import com.jitrace.app.organisation.tenancy.RestoredLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -11,7 +11,7 @@ import org.hibernate.Session;
 
 /** Reads and writes the tables {@code code_download}, {@code code_link} and {@code code_read} in the open database. */
 @Dependent
-public class CodeDownloadRepository implements RestoredLinks {
+public class CodeDownloadRepository implements RestoredLinkOwner {
 
     private final Session session;
 

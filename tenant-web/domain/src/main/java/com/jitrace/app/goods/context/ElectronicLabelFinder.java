@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.context;
 
 import com.jitrace.app.extension.PackCaller;
-import com.jitrace.app.extension.PackItem;
+import com.jitrace.app.extension.PackItemView;
 import com.jitrace.app.extension.PackPageSection;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.Product;
@@ -64,7 +64,7 @@ public class ElectronicLabelFinder {
 
     private final Databases databases;
     private final ProductCatalogue productCatalogue;
-    private final ItemContextFactory itemContextFactory;
+    private final PackItemContextFactory packItemContextFactory;
     private final ContextFactCache contextFactCache;
     private final PackCaller packCaller;
     private final BrandPhraseRepository brandPhraseRepository;
@@ -76,7 +76,7 @@ public class ElectronicLabelFinder {
     ElectronicLabelFinder(
             Databases databases,
             ProductCatalogue productCatalogue,
-            ItemContextFactory itemContextFactory,
+            PackItemContextFactory packItemContextFactory,
             ContextFactCache contextFactCache,
             PackCaller packCaller,
             BrandPhraseRepository brandPhraseRepository,
@@ -85,7 +85,7 @@ public class ElectronicLabelFinder {
             ReleasedItemQueries releasedItemQueries) {
         this.databases = databases;
         this.productCatalogue = productCatalogue;
-        this.itemContextFactory = itemContextFactory;
+        this.packItemContextFactory = packItemContextFactory;
         this.contextFactCache = contextFactCache;
         this.packCaller = packCaller;
         this.brandPhraseRepository = brandPhraseRepository;
@@ -138,8 +138,8 @@ public class ElectronicLabelFinder {
 
     private Optional<Edition> edition(
             OrganisationId brand, Product product, ProductDataVersion past, List<Locale> wanted) {
-        List<PackItem> items = databases.readOnly(
-                brand, () -> itemContextFactory.ofProduct(product.id(), product.gtin(), past.sheet(), clock.instant()));
+        List<PackItemView> items = databases.readOnly(
+                brand, () -> packItemContextFactory.ofProduct(product.id(), product.gtin(), past.sheet(), clock.instant()));
         List<Optional<List<PackPageSection>>> answers = items.stream()
                 .map(item -> packCaller.electronicLabel(
                         item.translatedBy(values -> brandPhraseRepository.of(brand, values)), wanted))

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class PackHistoryBuilder {
     private static final int OPENINGS_PER_QUERY_MAX = 1_000;
 
-    private final ItemContextPurpose query;
+    private final PackContextPurpose query;
     private final Map<String, CommitmentOpening> openings = new HashMap<>();
     private final Map<String, String> names = new HashMap<>();
     private final Map<List<Object>, ProcessStep> made = new HashMap<>();
@@ -28,7 +28,7 @@ final class PackHistoryBuilder {
     PackHistoryBuilder(
             PartnershipRepository partnershipRepository,
             CommitmentOpeningRepository commitmentOpeningRepository,
-            ItemContextPurpose query,
+            PackContextPurpose query,
             List<ItemEvent> events,
             PartnerLookup partnerLookup) {
         this.query = query;
@@ -42,7 +42,7 @@ final class PackHistoryBuilder {
                     .findAll(commitments.subList(from, Math.min(commitments.size(), from + OPENINGS_PER_QUERY_MAX)))
                     .forEach(opening -> openings.put(opening.commitment(), opening));
         }
-        if (query.purpose() == ItemContextPurpose.Purpose.REPORT) {
+        if (query.purpose() == PackContextPurpose.Purpose.REPORT) {
             names.put(query.brandParty(), query.brandName());
             events.stream()
                     .flatMap(event -> Stream.of(event.author(), event.toParty()))

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.context;
 
 import com.jitrace.app.extension.PackCaller;
-import com.jitrace.app.extension.PackItem;
+import com.jitrace.app.extension.PackItemView;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -22,7 +22,7 @@ public class ProductLabelTextReader {
 
     private final Databases databases;
     private final ProductCatalogue productCatalogue;
-    private final ItemContextFactory itemContextFactory;
+    private final PackItemContextFactory packItemContextFactory;
     private final PackCaller packCaller;
     private final Clock clock;
 
@@ -30,12 +30,12 @@ public class ProductLabelTextReader {
     ProductLabelTextReader(
             Databases databases,
             ProductCatalogue productCatalogue,
-            ItemContextFactory itemContextFactory,
+            PackItemContextFactory packItemContextFactory,
             PackCaller packCaller,
             Clock clock) {
         this.databases = databases;
         this.productCatalogue = productCatalogue;
-        this.itemContextFactory = itemContextFactory;
+        this.packItemContextFactory = packItemContextFactory;
         this.packCaller = packCaller;
         this.clock = clock;
     }
@@ -62,10 +62,10 @@ public class ProductLabelTextReader {
                         .toList());
     }
 
-    private List<PackItem> items(OrganisationId brand, String gtin) {
+    private List<PackItemView> items(OrganisationId brand, String gtin) {
         Optional<Product> product = productCatalogue.withGtin(brand, gtin);
         return product.map(known -> databases.readOnly(
-                        brand, () -> itemContextFactory.ofProduct(known.id(), gtin, known.sheet(), clock.instant())))
+                        brand, () -> packItemContextFactory.ofProduct(known.id(), gtin, known.sheet(), clock.instant())))
                 .orElse(List.of());
     }
 }

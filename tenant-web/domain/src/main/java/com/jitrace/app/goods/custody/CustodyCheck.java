@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.custody;
 
-import com.jitrace.app.goods.expected.ExpectedGoods;
-import com.jitrace.app.goods.expected.ExpectedGoods.UnitState;
-import com.jitrace.app.goods.expected.ItemMap;
+import com.jitrace.app.goods.expected.PendingGoodsState;
+import com.jitrace.app.goods.expected.PendingGoodsState.UnitState;
+import com.jitrace.app.goods.expected.ItemValueMap;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.MovementBlockReason;
@@ -34,7 +34,7 @@ public final class CustodyCheck {
 
     private static final Optional<Found> NOTHING = Optional.empty();
 
-    private final ExpectedGoods goods;
+    private final PendingGoodsState goods;
     private final String author;
     private final boolean own;
 
@@ -42,7 +42,7 @@ public final class CustodyCheck {
      * @param author the party that signs
      * @param own whether it is the brand of the goods
      */
-    public CustodyCheck(ExpectedGoods goods, String author, boolean own) {
+    public CustodyCheck(PendingGoodsState goods, String author, boolean own) {
         this.goods = goods;
         this.author = author;
         this.own = own;
@@ -62,7 +62,7 @@ public final class CustodyCheck {
     public List<BlockedGoods> itemsOfPartner(List<BatchItems> items, Predicate<String> silent, String addressee) {
         return items(items, state -> switch (state.status()) {
             case "" -> Found.of(MovementBlockReason.NOT_WITH_PARTNER);
-            case ItemState.RELEASED, ExpectedGoods.UNSURE ->
+            case ItemState.RELEASED, PendingGoodsState.UNSURE ->
                 withPartner(goods.bestKnownCustody(state), silent, addressee);
             default -> over(state);
         });
@@ -87,7 +87,7 @@ public final class CustodyCheck {
 
     private List<BlockedGoods> items(List<BatchItems> items, Function<ItemState, Optional<Found>> obstacle) {
         List<BlockedGoods> all = new ArrayList<>();
-        for (ItemMap.Part<ItemState> part : goods.states(items)) {
+        for (ItemValueMap.Part<ItemState> part : goods.states(items)) {
             obstacle.apply(part.value())
                     .map(found -> BlockedGoods.of(
                             found.why(), ItemRangeOrUnit.items(part.ref(), part.first(), part.last()), found.other()))
@@ -145,7 +145,7 @@ public final class CustodyCheck {
     }
 
     private Optional<Found> found(Act act, ItemState state, String unit) {
-        if (state.status().equals(ExpectedGoods.UNSURE)) {
+        if (state.status().equals(PendingGoodsState.UNSURE)) {
             return NOTHING;
         }
         return switch (act) {

@@ -64,12 +64,12 @@ public class RefusedAttemptPublisher {
 
     /** @param unknown texts that named nothing; only the numbers of units among them are noted */
     public void note(OrganisationId self, Act act, String place, ItemSet items, List<String> unknown) {
-        AttemptRefused attempt = new AttemptRefused(
+        AttemptRefusedEvent attempt = new AttemptRefusedEvent(
                 act.written(),
                 place,
                 items.stretches().stream()
                         .limit(NAMED_GOODS_MAX)
-                        .map(some -> new AttemptRefused.Items(
+                        .map(some -> new AttemptRefusedEvent.Items(
                                 some.ref(), some.span().first(), some.span().last()))
                         .toList(),
                 unknown.stream()

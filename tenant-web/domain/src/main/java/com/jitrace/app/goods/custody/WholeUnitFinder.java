@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.custody;
 
-import com.jitrace.app.goods.expected.ExpectedGoods;
+import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.expected.ItemListJoiner;
-import com.jitrace.app.goods.expected.ItemMap;
+import com.jitrace.app.goods.expected.ItemValueMap;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.chain.entry.Act;
@@ -25,7 +25,7 @@ import java.util.TreeMap;
  */
 public final class WholeUnitFinder {
 
-    private final ExpectedGoods goods;
+    private final PendingGoodsState goods;
     private final Act act;
 
     /** By unit: how many of the items directly in it are named, and the shares that name any in it or deeper. */
@@ -40,11 +40,11 @@ public final class WholeUnitFinder {
      * @param goods read with the neighbours of these items
      * @param shares all that move together; no item is in two of them
      */
-    public WholeUnitFinder(ExpectedGoods goods, Act act, List<SelectionBrandShare> shares) {
+    public WholeUnitFinder(PendingGoodsState goods, Act act, List<SelectionBrandShare> shares) {
         this.goods = goods;
         this.act = act;
         for (SelectionBrandShare share : goods.isReliable() ? shares : List.<SelectionBrandShare>of()) {
-            for (ItemMap.Part<ItemState> part : goods.states(share.items())) {
+            for (ItemValueMap.Part<ItemState> part : goods.states(share.items())) {
                 named.merge(part.value().unit(), part.count(), Integer::sum);
                 goods.outwards(part.value().unit())
                         .forEach(unit -> naming.computeIfAbsent(unit, first -> new ArrayList<>())
@@ -74,7 +74,7 @@ public final class WholeUnitFinder {
         for (SelectionBrandShare share : shares) {
             share.unit().ifPresent(unit -> units.put(unit, share));
             List<BatchItems> rest = new ArrayList<>();
-            for (ItemMap.Part<ItemState> part : goods.states(share.items())) {
+            for (ItemValueMap.Part<ItemState> part : goods.states(share.items())) {
                 carrier(part.value().unit())
                         .ifPresentOrElse(
                                 unit -> units.put(unit, whole.computeIfAbsent(unit, this::share)),

@@ -112,14 +112,14 @@ public class DeliveryReceiptService {
     }
 
     private static DeliveryComparison compare(
-            List<DeliveryArrival.Coming> coming,
+            List<DeliveryReceiptPlan.Coming> coming,
             List<DeliveryComparison.Scan> sound,
             List<DeliveryComparison.Scan> broken,
             Optional<Despatch> despatch) {
         ItemSet scanned = all(sound).or(all(broken));
         Set<String> refs = despatch.isPresent() ? Set.of() : scanned.refs();
         ItemSet expected = ItemSet.of(coming.stream()
-                .map(DeliveryArrival.Coming::pieces)
+                .map(DeliveryReceiptPlan.Coming::pieces)
                 .filter(one -> refs.isEmpty() || refs.contains(one.ref()))
                 .toList());
         return DeliveryComparison.of(
@@ -154,7 +154,7 @@ public class DeliveryReceiptService {
         if (!unread.isEmpty()) {
             return new NotReceived(unread);
         }
-        List<DeliveryArrival.Coming> coming = incomingPieceFinder.of(self);
+        List<DeliveryReceiptPlan.Coming> coming = incomingPieceFinder.of(self);
         List<DeliveryComparison.Scan> scanned = deliveryScanResolver.read(self, count.there());
         ItemSet missing = missing(scanned, broken, absent);
         List<DeliveryComparison.Scan> sound = scanned.stream()
@@ -166,7 +166,7 @@ public class DeliveryReceiptService {
         DeliveryComparison comparison = compare(counted ? coming : List.of(), sound, broken, despatch);
         incomingPieceFinder.noteUnexpected(self, comparison, where);
         ItemSet came = comparison.there().or(comparison.damaged());
-        DeliveryArrival arrival = DeliveryArrival.of(coming, came);
+        DeliveryReceiptPlan arrival = DeliveryReceiptPlan.of(coming, came);
         // a unit is received as a whole, so what did not come in it cannot stay on its way
         ItemSet lacking = missing.or(arrival.inUnits().without(came));
         DeliveryReportWriter.Said said =
@@ -232,20 +232,20 @@ public class DeliveryReceiptService {
     private void keep(SignedInUser who, DeliveryComparison comparison, boolean observed) {
         for (DeliveryComparison.Difference difference : comparison.differences()) {
             boolean onChain = observed && difference.kind() == DeliveryComparison.Kind.SURPLUS;
-            discrepancyRepository.insert(new Discrepancy(
+            discrepancyRepository.insert(new DeliveryDiscrepancy(
                     unitOfWork.newId(), difference, onChain ? "observed" : "noted", who.accountId(), unitOfWork.now()));
         }
     }
 
     /** The most recent differences in this organisation's deliveries. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
-    public List<Discrepancy> discrepancies() {
+    public List<DeliveryDiscrepancy> discrepancies() {
         return discrepancies(0);
     }
 
     /** The same after the first {@code offset}. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
-    public List<Discrepancy> discrepancies(int offset) {
+    public List<DeliveryDiscrepancy> discrepancies(int offset) {
         return unitOfWork.inTransaction(() -> discrepancyRepository.list(offset, DISCREPANCIES_MAX));
     }
 }

@@ -157,8 +157,8 @@ class DeliveryReport {
     }
 
     /** Its newest change, for the event log. */
-    DeliveryReportChanged change() {
-        return new DeliveryReportChanged(id, changedAt);
+    DeliveryReportChangedEvent change() {
+        return new DeliveryReportChangedEvent(id, changedAt);
     }
 
     /** Each change has a later time, even within the same millisecond, because the time is part of its event's key. */

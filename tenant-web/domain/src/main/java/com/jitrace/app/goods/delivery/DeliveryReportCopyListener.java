@@ -44,12 +44,12 @@ class DeliveryReportCopyListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(DeliveryReportChanged.TYPE);
+        return Set.of(DeliveryReportChangedEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
-        String id = event.as(DeliveryReportChanged.class).report();
+        String id = event.as(DeliveryReportChangedEvent.class).report();
         DeliveryReport report = databases
                 .inTransaction(organisation, () -> deliveryReportRepository.find(id))
                 .orElseThrow();
@@ -78,7 +78,7 @@ class DeliveryReportCopyListener implements DomainEventListener {
             DeliveryReport copy = report.forSender();
             copy.learn(report);
             deliveryReportRepository.insert(copy);
-            eventPublisher.publish(new DeliveryReportReceived(
+            eventPublisher.publish(new DeliveryReportReceivedEvent(
                     report.id(),
                     subject.kind().name(),
                     subject.receiver(),

@@ -53,7 +53,7 @@ public class DeliverySettlementService {
 
     private final UnitOfWork unitOfWork;
     private final ReportedPieceTracker reportedPieceTracker;
-    private final SettlementPlanner settlementPlanner;
+    private final DiscrepancySettlementPlanner discrepancySettlementPlanner;
     private final MovementRules rules;
     private final EventPublisher eventPublisher;
     private final DeliveryReportRepository deliveryReportRepository;
@@ -62,13 +62,13 @@ public class DeliverySettlementService {
     DeliverySettlementService(
             UnitOfWork unitOfWork,
             ReportedPieceTracker reportedPieceTracker,
-            SettlementPlanner settlementPlanner,
+            DiscrepancySettlementPlanner discrepancySettlementPlanner,
             MovementRules rules,
             EventPublisher eventPublisher,
             DeliveryReportRepository deliveryReportRepository) {
         this.unitOfWork = unitOfWork;
         this.reportedPieceTracker = reportedPieceTracker;
-        this.settlementPlanner = settlementPlanner;
+        this.discrepancySettlementPlanner = discrepancySettlementPlanner;
         this.rules = rules;
         this.eventPublisher = eventPublisher;
         this.deliveryReportRepository = deliveryReportRepository;
@@ -120,8 +120,8 @@ public class DeliverySettlementService {
         if (pieces.isEmpty()) {
             return new NotSettled("delivery.not-now");
         }
-        List<SettlementPlanner.Move> planned = settlementPlanner.plan(self, found.get(), pieces, decision);
-        Optional<MovementRefusal> refusal = settlementPlanner.movements(self, planned, where).stream()
+        List<DiscrepancySettlementPlanner.Move> planned = discrepancySettlementPlanner.plan(self, found.get(), pieces, decision);
+        Optional<MovementRefusal> refusal = discrepancySettlementPlanner.movements(self, planned, where).stream()
                 .flatMap(movement -> rules.firstRefusals(self, movement).stream())
                 .findFirst();
         return unitOfWork.inDatabaseOf(
@@ -133,7 +133,7 @@ public class DeliverySettlementService {
 
     /** @param refusal of a rule; it does not count when the other side is asked instead, because nothing moves then */
     private Settlement settle(
-            SignedInUser who, Choice choice, List<SettlementPlanner.Move> planned, Optional<MovementRefusal> refusal) {
+            SignedInUser who, Choice choice, List<DiscrepancySettlementPlanner.Move> planned, Optional<MovementRefusal> refusal) {
         DeliveryReport report = deliveryReportRepository.find(choice.id()).orElseThrow();
         int items = choice.pieces().count();
         if (choice.decision() == DeliveryDiscrepancyDecision.KEEP) {
@@ -142,9 +142,9 @@ public class DeliverySettlementService {
             eventPublisher.publish(report.change());
             return new Settled(List.of(), choice.decision(), items);
         }
-        boolean allowed = settlementPlanner.areAllowed(planned, choice.where(), unitOfWork.now());
+        boolean allowed = discrepancySettlementPlanner.areAllowed(planned, choice.where(), unitOfWork.now());
         if (choice.decision() == DeliveryDiscrepancyDecision.ASK_BACK
-                || !allowed && SettlementPlanner.areCorrections(planned)) {
+                || !allowed && DiscrepancySettlementPlanner.areCorrections(planned)) {
             report.askBack(unitOfWork.now());
             eventPublisher.publish(report.change());
             return new Settled(List.of(), DeliveryDiscrepancyDecision.ASK_BACK, items);
@@ -153,7 +153,7 @@ public class DeliverySettlementService {
         } else if (refusal.isPresent()) {
             return new NotSettled(refusal.get());
         }
-        RecordingResult recorded = settlementPlanner.write(who, planned, choice.where());
+        RecordingResult recorded = discrepancySettlementPlanner.write(who, planned, choice.where());
         if (recorded instanceof RecordingResult.NotRecorded not) {
             return new NotSettled(not.refusals().getFirst());
         }

@@ -16,12 +16,12 @@ class DiscrepancyRepository {
         this.session = session;
     }
 
-    void insert(Discrepancy discrepancy) {
+    void insert(DeliveryDiscrepancy discrepancy) {
         session.persist(discrepancy);
     }
 
-    List<Discrepancy> list(int offset, int rowsMax) {
-        return session.createQuery("from Discrepancy d order by d.createdAt desc, d.id", Discrepancy.class)
+    List<DeliveryDiscrepancy> list(int offset, int rowsMax) {
+        return session.createQuery("from DeliveryDiscrepancy d order by d.createdAt desc, d.id", DeliveryDiscrepancy.class)
                 .setFirstResult(offset)
                 .setMaxResults(rowsMax)
                 .list();

@@ -72,7 +72,7 @@ class IncomingPieceFinder {
                 self, Act.RECEIVE, where.map(PlaceInput::region).orElse(""), comparison.surplus(), unknown);
     }
 
-    List<DeliveryArrival.Coming> of(OrganisationId self) {
+    List<DeliveryReceiptPlan.Coming> of(OrganisationId self) {
         List<String> own = organisationDirectory.partyIds(self);
         return databases.inTransaction(
                 self,
@@ -81,9 +81,9 @@ class IncomingPieceFinder {
                         .toList());
     }
 
-    private DeliveryArrival.Coming coming(ItemRun row) {
+    private DeliveryReceiptPlan.Coming coming(ItemRun row) {
         List<PackedUnit> around = unitRepository.around(row.run().state().unit());
-        return new DeliveryArrival.Coming(
+        return new DeliveryReceiptPlan.Coming(
                 new ItemSet.Stretch(row.ref(), row.run().span()),
                 around.isEmpty() ? "" : around.get(around.size() - 1).id());
     }

@@ -45,11 +45,11 @@ class ReceiptEntryBuilder {
         this.eventRecorder = eventRecorder;
     }
 
-    Counted goods(OrganisationId self, DeliveryArrival arrival, ItemSet surplus, ItemSet damaged) {
+    Counted goods(OrganisationId self, DeliveryReceiptPlan arrival, ItemSet surplus, ItemSet damaged) {
         return new Counted(arriving(self, arrival), pieceGrouper.of(self, surplus), pieceGrouper.of(self, damaged));
     }
 
-    private List<SelectionBrandShare> arriving(OrganisationId self, DeliveryArrival arrival) {
+    private List<SelectionBrandShare> arriving(OrganisationId self, DeliveryReceiptPlan arrival) {
         List<SelectionBrandShare> arriving = new ArrayList<>(pieceGrouper.of(self, arrival.loose()));
         arrival.units()
                 .forEach(unit -> arriving.addAll(

@@ -76,12 +76,12 @@ class DespatchComparisonListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(DespatchChanged.TYPE);
+        return Set.of(DespatchChangedEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
-        DespatchChanged changed = event.as(DespatchChanged.class);
+        DespatchChangedEvent changed = event.as(DespatchChangedEvent.class);
         databases
                 .inTransaction(organisation, () -> despatchRepository.find(changed.despatch()))
                 .ifPresent(despatch -> {
@@ -102,7 +102,7 @@ class DespatchComparisonListener implements DomainEventListener {
                                 });
                     } else {
                         databases.inTransaction(partner.organisation(), () -> {
-                            eventPublisher.publish(new DespatchChanged(despatch.id(), "receiver " + changed.cause()));
+                            eventPublisher.publish(new DespatchChangedEvent(despatch.id(), "receiver " + changed.cause()));
                             return true;
                         });
                     }
@@ -183,7 +183,7 @@ class DespatchComparisonListener implements DomainEventListener {
         Despatch despatch = comparison.despatch();
 
         if (despatchRepository.find(despatch.id()).isEmpty()) {
-            eventPublisher.publish(new DespatchAnnounced(despatch.id(), despatch.name(), despatch.sender()));
+            eventPublisher.publish(new DespatchAnnouncedEvent(despatch.id(), despatch.name(), despatch.sender()));
         }
         boolean changed = store(comparison, false);
         despatchRepository.setAdvice(despatch.id(), despatch.orders(), despatch.lines());
@@ -202,7 +202,7 @@ class DespatchComparisonListener implements DomainEventListener {
             return false;
         }
         despatchRepository.setDifferences(despatch.id(), comparison.differences());
-        eventPublisher.publish(new DespatchCompared(
+        eventPublisher.publish(new DespatchComparedEvent(
                 despatch.id(),
                 despatch.name(),
                 before.partner(),

@@ -81,6 +81,6 @@ public class DespatchCountService {
 
     private void store(String despatch, DespatchRepository.Count count) {
         despatchRepository.setCount(despatch, count);
-        eventPublisher.publish(new DespatchChanged(despatch, unitOfWork.newId()));
+        eventPublisher.publish(new DespatchChangedEvent(despatch, unitOfWork.newId()));
     }
 }

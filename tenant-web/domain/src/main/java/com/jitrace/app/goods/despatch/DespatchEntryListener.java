@@ -5,8 +5,8 @@ import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.outbox.SubmissionRefused;
-import com.jitrace.app.sync.projection.EntryCertified;
+import com.jitrace.app.sync.outbox.SubmissionRefusedEvent;
+import com.jitrace.app.sync.projection.EntryCertifiedEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -44,7 +44,7 @@ class DespatchEntryListener implements DomainEventListener {
                 CORRECTION,
                 "entry.cancel",
                 "entry.destroy",
-                SubmissionRefused.TYPE,
+                SubmissionRefusedEvent.TYPE,
                 REPORT_CHANGED);
     }
 
@@ -69,8 +69,8 @@ class DespatchEntryListener implements DomainEventListener {
             publish(despatchRepository.nameDecidedEntries(), cause);
             if (event.type().equals(REPORT_CHANGED)) {
                 publish(despatchRepository.differingReceipts(), cause);
-            } else if (!event.type().equals(SubmissionRefused.TYPE)) {
-                EntryCertified entry = event.as(EntryCertified.class);
+            } else if (!event.type().equals(SubmissionRefusedEvent.TYPE)) {
+                EntryCertifiedEvent entry = event.as(EntryCertifiedEvent.class);
                 // one comparison for all entries of a block
                 publish(despatchRepository.touched(entry), "block " + entry.height());
             }
@@ -79,6 +79,6 @@ class DespatchEntryListener implements DomainEventListener {
     }
 
     private void publish(List<String> despatches, String cause) {
-        despatches.forEach(id -> eventPublisher.publish(new DespatchChanged(id, cause)));
+        despatches.forEach(id -> eventPublisher.publish(new DespatchChangedEvent(id, cause)));
     }
 }

@@ -14,8 +14,8 @@ class DespatchNotifications {
     DomainEventListener notifier(NotificationCreator notificationCreator) {
         return new Notifier("despatch-notifications", notificationCreator)
                 .on(
-                        DespatchCompared.DIFFERS,
-                        DespatchCompared.class,
+                        DespatchComparedEvent.DIFFERS,
+                        DespatchComparedEvent.class,
                         (organisation, compared) -> new NotificationRecipients.WithRoles(DespatchQueries.TRADERS)
                                 .get(
                                         "despatch.differs",

@@ -118,7 +118,7 @@ public class DespatchRecorder {
         if (addressed.advice().lines().isEmpty()) {
             despatchRepository.setAdvice(addressed.id(), orders, List.of());
         }
-        eventPublisher.publish(new DespatchChanged(addressed.id(), unitOfWork.newId()));
+        eventPublisher.publish(new DespatchChangedEvent(addressed.id(), unitOfWork.newId()));
         return addressed.id();
     }
 

@@ -6,7 +6,7 @@ import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.projection.EntryCertified;
+import com.jitrace.app.sync.projection.EntryCertifiedEvent;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.MovementStepQueries;
 import jakarta.enterprise.context.Dependent;
@@ -248,7 +248,7 @@ public class DespatchRepository {
     }
 
     /** Any entry can mend a difference, but only a correction can make one. */
-    List<String> touched(EntryCertified entry) {
+    List<String> touched(EntryCertifiedEvent entry) {
         long since = entry.act().equals("correct") ? entry.blockTime() - CORRECTED_WITHIN.toMillis() : Long.MAX_VALUE;
         return Sql.of(
                         "SELECT id FROM despatch d WHERE (differs = TRUE OR differs = FALSE AND changed_at > ?)"

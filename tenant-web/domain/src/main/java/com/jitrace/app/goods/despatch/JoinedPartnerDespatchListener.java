@@ -3,7 +3,7 @@ package com.jitrace.app.goods.despatch;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.event.StoredEvent;
-import com.jitrace.app.organisation.partner.ListedPartnerJoined;
+import com.jitrace.app.organisation.partner.ListedPartnerJoinedEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -32,16 +32,16 @@ class JoinedPartnerDespatchListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(ListedPartnerJoined.TYPE);
+        return Set.of(ListedPartnerJoinedEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
-        String party = event.as(ListedPartnerJoined.class).party();
+        String party = event.as(ListedPartnerJoinedEvent.class).party();
         return databases.inTransaction(brand, () -> {
             despatchRepository
                     .idsSentTo(party)
-                    .forEach(id -> eventPublisher.publish(new DespatchChanged(id, "joined")));
+                    .forEach(id -> eventPublisher.publish(new DespatchChangedEvent(id, "joined")));
             return Result.DONE;
         });
     }

@@ -55,15 +55,15 @@ public class ExpectedGoodsReader {
     }
 
     /** Pending steps are read first: one that becomes final meanwhile is then applied twice, which does no harm. */
-    public ExpectedGoods read(Wanted wanted) {
+    public PendingGoodsState read(Wanted wanted) {
         Optional<List<Outbox.OnTheWay>> pending = outbox.allOnTheirWay(wanted.items(), ON_THE_WAY_MAX);
         if (pending.isEmpty()) {
-            ExpectedGoods goods =
+            PendingGoodsState goods =
                     read(wanted, wanted.units().isEmpty() ? List.of() : outbox.onTheirWay(List.of(), ON_THE_WAY_MAX));
             goods.markUnreliable();
             return goods;
         }
-        ExpectedGoods goods = read(wanted, pending.get());
+        PendingGoodsState goods = read(wanted, pending.get());
         List<BatchItems> packed = unitsWithContents(wanted, goods)
                 .flatMap(unit -> goods.contents(unit).stream())
                 .toList();
@@ -79,7 +79,7 @@ public class ExpectedGoodsReader {
                 .orElse(goods);
     }
 
-    private static Stream<String> unitsWithContents(Wanted wanted, ExpectedGoods goods) {
+    private static Stream<String> unitsWithContents(Wanted wanted, PendingGoodsState goods) {
         Stream<String> around = goods.states(wanted.neighbours() ? wanted.items() : List.of()).stream()
                 .map(part -> part.value().unit())
                 .filter(unit -> !unit.isEmpty())
@@ -87,9 +87,9 @@ public class ExpectedGoodsReader {
         return Stream.concat(wanted.units().stream(), around).distinct();
     }
 
-    private ExpectedGoods read(Wanted wanted, List<Outbox.OnTheWay> pending) {
-        Map<String, ExpectedGoods.UnitState> units = new HashMap<>();
-        ExpectedGoods goods = new ExpectedGoods(id -> Optional.ofNullable(units.get(id)));
+    private PendingGoodsState read(Wanted wanted, List<Outbox.OnTheWay> pending) {
+        Map<String, PendingGoodsState.UnitState> units = new HashMap<>();
+        PendingGoodsState goods = new PendingGoodsState(id -> Optional.ofNullable(units.get(id)));
         Set<String> named = new HashSet<>(wanted.units());
         named.addAll(readItems(wanted.items(), goods));
         readOutwards(unitRepository, named, units);
@@ -107,7 +107,7 @@ public class ExpectedGoodsReader {
     }
 
     /** Returns the units that the items are in. */
-    private Set<String> readItems(List<BatchItems> items, ExpectedGoods goods) {
+    private Set<String> readItems(List<BatchItems> items, PendingGoodsState goods) {
         Set<String> units = new HashSet<>();
         ItemRunBuffer certified = itemRunTableRepository.buffer(ItemRunTable.READ_MODEL);
         certified.preload(items);
@@ -123,7 +123,7 @@ public class ExpectedGoodsReader {
     }
 
     private static void readOutwards(
-            UnitRepository stored, Set<String> named, Map<String, ExpectedGoods.UnitState> units) {
+            UnitRepository stored, Set<String> named, Map<String, PendingGoodsState.UnitState> units) {
         List<String> level = List.copyOf(named);
         while (!level.isEmpty()) {
             List<PackedUnit> found = stored.findAll(level);
@@ -138,7 +138,7 @@ public class ExpectedGoodsReader {
 
     /** Returns the certified units inside these. */
     private static List<PackedUnit> readInwards(
-            UnitRepository stored, Set<String> opened, Map<String, List<String>> packings, ExpectedGoods goods) {
+            UnitRepository stored, Set<String> opened, Map<String, List<String>> packings, PendingGoodsState goods) {
         List<PackedUnit> inner = new ArrayList<>();
         Set<String> seen = new HashSet<>(opened);
         List<String> level = List.copyOf(opened);
@@ -183,7 +183,7 @@ public class ExpectedGoodsReader {
                                 Collections.binarySearch(others.ranges().ranges(), range, apart) >= 0);
     }
 
-    private static ExpectedGoods.UnitState state(PackedUnit unit) {
-        return new ExpectedGoods.UnitState(unit.custody(), unit.inside(), true);
+    private static PendingGoodsState.UnitState state(PackedUnit unit) {
+        return new PendingGoodsState.UnitState(unit.custody(), unit.inside(), true);
     }
 }

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.organisation.importing.StagedFile;
 import com.jitrace.app.table.CsvLine;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import java.io.BufferedWriter;
@@ -47,7 +47,7 @@ final class BadRowsFile {
     }
 
     private static void write(ImportResult.Preview preview, Writer out) throws IOException {
-        Table table = preview.check().file().table();
+        ImportTable table = preview.check().file().table();
         out.write(line(table, table.header(), "row", "problem", "suggestion"));
         Map<Integer, List<FieldFault>> byLine =
                 preview.check().faults().stream().collect(Collectors.groupingBy(FieldFault::line));
@@ -66,7 +66,7 @@ final class BadRowsFile {
         }
     }
 
-    private static String line(Table table, List<String> row, String... more) {
+    private static String line(ImportTable table, List<String> row, String... more) {
         List<String> cells = new ArrayList<>(row);
         cells.addAll(Collections.nCopies(Math.max(0, table.header().size() - row.size()), ""));
         cells.addAll(List.of(more));

@@ -3,9 +3,9 @@ package com.jitrace.app.goods.fileimport;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.ScannedLabelText;
-import com.jitrace.app.goods.movement.CheckedSteps;
-import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.ValidatedSteps;
+import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.outcome.MovementBlockReason;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
@@ -34,9 +34,9 @@ import java.util.function.UnaryOperator;
 public record ImportStepReporter(ImportFileCheck check, UnaryOperator<String> partyName) {
     private static final DateTimeFormatter MINUTE = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT);
 
-    void add(CheckedSteps steps) {
+    void add(ValidatedSteps steps) {
         steps.refusals().forEach((line, refused) -> check.fault(fault(line, refused)));
-        List<Step> good = steps.accepted();
+        List<MovementStep> good = steps.accepted();
         good.forEach(step -> check.row(step.row(), RowEffect.ADD, () -> describe(step)));
         long untimed = good.stream().filter(step -> step.at().isEmpty()).count();
         if (untimed > 0) {
@@ -73,7 +73,7 @@ public record ImportStepReporter(ImportFileCheck check, UnaryOperator<String> pa
                 .orElse(change);
     }
 
-    private FieldFault fault(int line, CheckedSteps.RefusedStep refused) {
+    private FieldFault fault(int line, ValidatedSteps.RefusedStep refused) {
         // "sold already" would send the reader to the records, where that sale is not
         MovementRefusal refusal = refused.follows() && refused.refusal().code().equals(MovementBlockReason.SOLD.code())
                 ? new MovementRefusal("", "capture.unit-twice")
@@ -94,7 +94,7 @@ public record ImportStepReporter(ImportFileCheck check, UnaryOperator<String> pa
     }
 
     /** The cell that has to change. */
-    private String cause(CheckedSteps.RefusedStep refused) {
+    private String cause(ValidatedSteps.RefusedStep refused) {
         if (refused.ofTarget()) {
             return MovementColumns.INTO;
         } else if (refused.refusal().region().isPresent()) {
@@ -103,7 +103,7 @@ public record ImportStepReporter(ImportFileCheck check, UnaryOperator<String> pa
         return check.file().has(refused.refusal().subject()) ? refused.refusal().subject() : MovementColumns.CODE;
     }
 
-    private ImportRowChange describe(Step step) {
+    private ImportRowChange describe(MovementStep step) {
         GoodsSelection.Found goods = (GoodsSelection.Found) step.goods();
         ImportRowChange change = withPlace(
                         ImportRowChange.of(
@@ -115,18 +115,18 @@ public record ImportStepReporter(ImportFileCheck check, UnaryOperator<String> pa
                 .with(MovementColumns.AT, time(step))
                 .withAll(Map.of(), step.values());
         return switch (step.action()) {
-            case Action.Release release -> ReleaseColumns.describe(change, release);
-            case Action.Pack pack -> change.with(MovementColumns.INTO, pack.unit());
-            case Action.Ship ship ->
+            case StepAction.Release release -> ReleaseColumns.describe(change, release);
+            case StepAction.Pack pack -> change.with(MovementColumns.INTO, pack.unit());
+            case StepAction.Ship ship ->
                 change.with(MovementColumns.TO, partyName.apply(ship.to()))
                         .with(MovementColumns.ORDER, ship.advice().order())
                         .with(MovementColumns.DESPATCH, ship.advice().despatch());
-            case Action.PackStep business -> change.with(MovementColumns.STEP, business.name());
+            case StepAction.PackStep business -> change.with(MovementColumns.STEP, business.name());
             default -> change;
         };
     }
 
-    private String time(Step step) {
+    private String time(MovementStep step) {
         return step.at()
                 .map(at -> MINUTE.format(Instant.ofEpochMilli(at).atZone(MovementImporter.zone(check.options()))))
                 .orElse("");

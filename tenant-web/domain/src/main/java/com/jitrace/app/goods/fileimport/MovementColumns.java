@@ -9,7 +9,7 @@ import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.ColumnSample;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTableLimits;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.VoidedRowMark;
 import com.jitrace.app.text.BilingualText;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ final class MovementColumns {
                             ColumnHeader.OTHER_CODE)
                     .firstWith(MovementColumns::namesGoods),
             field(REGION, ColumnHeader.REGION),
-            field(CITY, ColumnHeader.CITY).brokenBy(Table::isError),
+            field(CITY, ColumnHeader.CITY).brokenBy(ImportTable::isError),
             field(COUNTRY, ColumnHeader.COUNTRY),
             field(AT, ColumnHeader.TIME, ColumnHeader.TIME_OF_SALE)
                     .firstWith(cell -> !cell.isEmpty() && !isTimeOfDay(cell)),
@@ -93,10 +93,10 @@ final class MovementColumns {
                                 .toList())
                 .exportedAs("table.field." + id)
                 .firstWith(cell -> !cell.isEmpty())
-                .brokenBy(Table.NOT_COMPUTED::equals);
+                .brokenBy(ImportTable.NOT_COMPUTED::equals);
     }
 
-    static List<ImportField> of(ImportableAct act, Table table) {
+    static List<ImportField> of(ImportableAct act, ImportTable table) {
         List<ImportField> fields = new ArrayList<>(OF_EACH_ACT);
         if (act != ImportableAct.PACK && listsUnits(table)) {
             // a warehouse's list has only the numbers of cases or pallets
@@ -127,7 +127,7 @@ final class MovementColumns {
                     case RELEASE ->
                         Stream.concat(Stream.of(LOT), LotDateColumns.FIELDS.stream())
                                 .toList();
-                    case SELL, RETURN, PARTNER_SALE -> TillColumns.FIELDS;
+                    case SELL, RETURN, PARTNER_SALE -> TillExportColumns.FIELDS;
                     case STEP -> List.of(field(STEP, ColumnHeader.STEP));
                     case RECEIVE, PARTNER_RETURN -> List.<ImportField>of();
                 });
@@ -139,14 +139,14 @@ final class MovementColumns {
     }
 
     /** ERPs also call the code of an item its barcode. */
-    private static boolean isBarcodeOfItems(Table table, String header) {
+    private static boolean isBarcodeOfItems(ImportTable table, String header) {
         return ColumnHeader.GTIN.test(header)
                 && table.cells(table.header().indexOf(header))
                         .anyMatch(cell -> !cell.isEmpty() && Gtin.read(cell).isEmpty());
     }
 
     /** The day of a document is often not that of its movement, so programs that name the receiver in JiTrace's words must match it. */
-    private static boolean isDeliveryListOfErp(ImportableAct act, Table table) {
+    private static boolean isDeliveryListOfErp(ImportableAct act, ImportTable table) {
         return (act == ImportableAct.SHIP || act == ImportableAct.PARTNER_TRANSFER)
                 && table.header().stream()
                         .noneMatch(
@@ -154,7 +154,7 @@ final class MovementColumns {
     }
 
     /** Beside the numbers of cases, 物流码 is also what a carrier calls its parcel. */
-    private static boolean listsUnits(Table table) {
+    private static boolean listsUnits(ImportTable table) {
         List<Integer> ofItems = columns(table, OF_EACH_ACT.getFirst()::isCalled);
         return ofItems.isEmpty()
                 || (ofItems.stream()
@@ -165,7 +165,7 @@ final class MovementColumns {
                                         column -> ColumnSample.of(table, column).tellsRowsApart()));
     }
 
-    private static List<Integer> columns(Table table, Predicate<String> header) {
+    private static List<Integer> columns(ImportTable table, Predicate<String> header) {
         return IntStream.range(0, table.header().size())
                 .filter(column -> header.test(table.header().get(column)))
                 .boxed()

@@ -5,9 +5,9 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
-import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.movement.step.ImportableAct;
-import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.SelectedItems;
@@ -18,7 +18,7 @@ import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.table.RowStatus;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.chain.entry.Act;
 import java.util.ArrayList;
@@ -72,7 +72,7 @@ final class MovementImportCheck {
     private final PartnerTable partners;
     private final PlaceAndTimeReader placeAndTime;
     private final ReleaseColumns releases;
-    private final TillColumns till;
+    private final TillExportColumns till;
     private final Optional<Integer> dealerColumn;
     private final Map<String, Integer> firstLines = new HashMap<>();
     private final Map<String, String> plain = new HashMap<>();
@@ -88,14 +88,14 @@ final class MovementImportCheck {
         this.partners = partners;
         this.placeAndTime = new PlaceAndTimeReader(check, now);
         this.releases = new ReleaseColumns(check);
-        this.till = TillColumns.of(check.file(), act);
+        this.till = TillExportColumns.of(check.file(), act);
         this.dealerColumn = check.file()
                 .undecided(ColumnHeader.DEALER_NAME.or(ColumnHeader.DISTRIBUTOR))
                 .filter(column -> ColumnHeader.CUSTOMER.test(check.file().header(MovementColumns.TO)))
                 .findFirst();
     }
 
-    List<Step> steps() {
+    List<MovementStep> steps() {
         List<FieldRow> rows = check.file().rows().filter(this::isMeant).toList();
         List<ScannedLabelText> labels = rows.stream()
                 .map(row -> ScannedLabelText.of(row.text(MovementColumns.CODE)))
@@ -120,16 +120,16 @@ final class MovementImportCheck {
         located.putAll(codes.locate(plain.values().stream()
                 .flatMap(text -> Code.read(text).stream())
                 .toList()));
-        List<Step> steps = new ArrayList<>();
+        List<MovementStep> steps = new ArrayList<>();
         for (int at = 0; at < rows.size(); at++) {
             check.progress(at);
             FieldRow row = rows.get(at);
             Optional<GoodsSelection.Found> goods = goods(row, labels.get(at), located);
             Optional<PlaceInput> where = placeAndTime.where(row, act.act() == Act.SELL);
             Optional<Long> time = placeAndTime.at(row);
-            Action action = action(row, labels.get(at), goods);
+            StepAction action = action(row, labels.get(at), goods);
             if (!check.hasFault(row.line())) {
-                steps.add(new Step(row.line(), action, goods.orElseThrow(), where, time, PackValueColumns.in(row)));
+                steps.add(new MovementStep(row.line(), action, goods.orElseThrow(), where, time, PackValueColumns.in(row)));
             }
         }
         return steps;
@@ -231,20 +231,20 @@ final class MovementImportCheck {
         return near.size() == 1 ? near.getFirst().value() : "";
     }
 
-    private Action action(FieldRow row, ScannedLabelText label, Optional<GoodsSelection.Found> goods) {
+    private StepAction action(FieldRow row, ScannedLabelText label, Optional<GoodsSelection.Found> goods) {
         return switch (act) {
             case RELEASE ->
                 releases.read(row, label, fault -> check.fault(fault.withCode(MovementProblem.codeOf(fault.code()))));
-            case PACK -> Action.Pack.into(into(row));
+            case PACK -> StepAction.Pack.into(into(row));
             case SHIP, PARTNER_TRANSFER ->
-                new Action.Ship(
+                new StepAction.Ship(
                         goods.flatMap(found -> to(row, found)).orElse(""),
                         DespatchAdvice.of(number(row, MovementColumns.ORDER), number(row, MovementColumns.DESPATCH)),
                         act.isForPartner());
-            case RECEIVE, PARTNER_RETURN -> new Action.Receive(act.isForPartner());
-            case SELL, PARTNER_SALE -> new Action.Sell(act.isForPartner());
-            case RETURN -> new Action.Return();
-            case STEP -> new Action.PackStep(row.text(MovementColumns.STEP).toLowerCase(Locale.ROOT));
+            case RECEIVE, PARTNER_RETURN -> new StepAction.Receive(act.isForPartner());
+            case SELL, PARTNER_SALE -> new StepAction.Sell(act.isForPartner());
+            case RETURN -> new StepAction.Return();
+            case STEP -> new StepAction.PackStep(row.text(MovementColumns.STEP).toLowerCase(Locale.ROOT));
         };
     }
 
@@ -261,7 +261,7 @@ final class MovementImportCheck {
 
     /** An ERP's customer can be the dealer's customer. */
     private Optional<String> dealer(FieldRow row, GoodsSelection.Found goods) {
-        Optional<String> party = dealerColumn.flatMap(column -> partners.party(goods, Table.cell(row.cells(), column)));
+        Optional<String> party = dealerColumn.flatMap(column -> partners.party(goods, ImportTable.cell(row.cells(), column)));
         if (party.isPresent()) {
             check.noteOnce(LocalisableMessage.of(
                     "table.dealer-taken",
@@ -274,7 +274,7 @@ final class MovementImportCheck {
     /** A shortened number would join different despatches. */
     private String number(FieldRow row, String field) {
         String cell = row.text(field);
-        if (cell.length() <= DespatchAdvice.NUMBER_CHARACTERS_MAX && !Table.isError(cell) && !Table.isShortened(cell)) {
+        if (cell.length() <= DespatchAdvice.NUMBER_CHARACTERS_MAX && !ImportTable.isError(cell) && !ImportTable.isShortened(cell)) {
             return cell;
         }
         check.noteOnce(LocalisableMessage.of("despatch.number-left-out", row.line()));

@@ -6,13 +6,13 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.media.UploadedZip;
 import com.jitrace.app.goods.media.UploadedZipRepository;
-import com.jitrace.app.goods.movement.CheckedSteps;
+import com.jitrace.app.goods.movement.ValidatedSteps;
 import com.jitrace.app.goods.movement.MovementRoles;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.movement.step.ImportableAct;
-import com.jitrace.app.goods.movement.step.Step;
-import com.jitrace.app.goods.recording.GatedParts;
+import com.jitrace.app.goods.movement.step.MovementStep;
+import com.jitrace.app.goods.recording.GateOnlyProducts;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.VisibleCodeReader;
 import com.jitrace.app.organisation.account.Role;
@@ -25,7 +25,7 @@ import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.MappedTable;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.table.VoidedRowMark;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -130,18 +130,18 @@ public class MovementImporter implements Importer {
     @Override
     public Optional<FieldFault> commonCause(List<FieldFault> faults) {
         List<String> codes = faults.stream().map(FieldFault::code).distinct().toList();
-        return Stream.of(GatedParts.ONLY_AT_GATE, "partners.not-for-shipping", "partners.may-not-receive")
+        return Stream.of(GateOnlyProducts.ONLY_AT_GATE, "partners.not-for-shipping", "partners.may-not-receive")
                 .filter(key -> codes.equals(List.of(MovementProblem.codeOf(key))))
                 .findFirst()
                 .map(key -> FieldFault.of("", key));
     }
 
     @Override
-    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
+    public ImportTable read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
         if (!allows(options)) {
             throw new UnreadableTableException("movements.no-act");
         }
-        Table table = MovementColumns.KIND.read(bytes);
+        ImportTable table = MovementColumns.KIND.read(bytes);
         List<FieldFault> broken = new MappedTable(table, fields(table, options), ColumnChoices.NONE).faults();
         if (!broken.isEmpty()) {
             throw new UnreadableTableException(broken.getFirst());
@@ -150,7 +150,7 @@ public class MovementImporter implements Importer {
     }
 
     @Override
-    public List<ImportField> fields(Table table, ImportOptions options) {
+    public List<ImportField> fields(ImportTable table, ImportOptions options) {
         return Stream.concat(
                         MovementColumns.of(act(options), table).stream(),
                         PackValueColumns.of(table.header(), packStepService.packsForFiles(), act(options)).stream())
@@ -165,22 +165,22 @@ public class MovementImporter implements Importer {
     @Override
     public Writer check(ImportFileCheck check) {
         OrganisationId self = unitOfWork.user().organisation();
-        List<Step> read = PackValueColumns.withFiles(
+        List<MovementStep> read = PackValueColumns.withFiles(
                 new MovementImportCheck(check, unitOfWork.now(), issued(self), addresseeFinder.of(self)).steps(),
                 check,
                 packStepService.packsForFiles(),
                 UploadedZip.of(
                         uploadedZipRepository, unitOfWork, check.options().text(UploadedZip.OPTION)));
         StatedLotValidator stated = new StatedLotValidator(unitOfWork, lotRepository);
-        for (Step step : read) {
-            if (step.action() instanceof Action.Release release && step.goods() instanceof GoodsSelection.Found found) {
+        for (MovementStep step : read) {
+            if (step.action() instanceof StepAction.Release release && step.goods() instanceof GoodsSelection.Found found) {
                 stated.add(found.items().getFirst().productId(), release)
                         .ifPresent(fault -> check.fault(fault.withCode(MovementProblem.codeOf(fault.code()))
                                 .inLine(step.row())));
             }
         }
         StatedGoodsValidator.checkLots(itemLotQueries, check, read);
-        CheckedSteps steps = movementService.check(Step.innermostFirst(
+        ValidatedSteps steps = movementService.check(MovementStep.innermostFirst(
                 read.stream().filter(step -> !check.hasFault(step.row())).toList()));
         new ImportStepReporter(check, addresseeFinder.names(self)).add(steps);
         return run -> movementService.record(steps, write -> run.whole(() -> ImportStepReporter.outcome(write.get())));

@@ -5,7 +5,7 @@ import com.jitrace.app.extension.PackField;
 import com.jitrace.app.extension.PackFieldSet;
 import com.jitrace.app.goods.media.UploadedZip;
 import com.jitrace.app.goods.movement.step.ImportableAct;
-import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
@@ -66,8 +66,8 @@ final class PackValueColumns {
     }
 
     /** The steps with the hashes of their files in place of the names. A row that names no file of the archive gets a fault. */
-    static List<Step> withFiles(
-            List<Step> steps, ImportFileCheck check, List<PackDescription> packs, UploadedZip archive) {
+    static List<MovementStep> withFiles(
+            List<MovementStep> steps, ImportFileCheck check, List<PackDescription> packs, UploadedZip archive) {
         List<String> fields = packs.stream()
                 .flatMap(pack -> ofSteps(pack, MovementImporter.act(check.options())))
                 .flatMap(set -> set.fields().stream())
@@ -82,7 +82,7 @@ final class PackValueColumns {
                         .toList();
     }
 
-    private static Step withFiles(Step step, List<String> fields, ImportFileCheck check, UploadedZip archive) {
+    private static MovementStep withFiles(MovementStep step, List<String> fields, ImportFileCheck check, UploadedZip archive) {
         Map<String, String> values = new HashMap<>(step.values());
         for (String field : fields) {
             if (values.containsKey(field)) {
@@ -93,7 +93,7 @@ final class PackValueColumns {
                 }
             }
         }
-        return new Step(step.row(), step.action(), step.goods(), step.where(), step.at(), values);
+        return new MovementStep(step.row(), step.action(), step.goods(), step.where(), step.at(), values);
     }
 
     /** Without the empty cells. */

@@ -4,8 +4,8 @@ import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -53,13 +53,13 @@ public final class StatedGoodsValidator {
     }
 
     /** For items that are released already. One without a lot contradicts nothing. */
-    static void checkLots(ItemLotQueries lots, ImportFileCheck check, List<Step> steps) {
+    static void checkLots(ItemLotQueries lots, ImportFileCheck check, List<MovementStep> steps) {
         MappedTable file = check.file();
         Map<OrganisationId, List<StatedLot>> byBrand = new HashMap<>();
-        for (Step step : file.has(ReleaseColumns.LOT) ? steps : List.<Step>of()) {
+        for (MovementStep step : file.has(ReleaseColumns.LOT) ? steps : List.<MovementStep>of()) {
             FieldRow row = file.row(file.table().row(step.row()));
             if (step.goods() instanceof GoodsSelection.Found found
-                    && !(step.action() instanceof Action.Release)
+                    && !(step.action() instanceof StepAction.Release)
                     && !row.text(ReleaseColumns.LOT).isEmpty()) {
                 found.items()
                         .forEach(item -> byBrand.computeIfAbsent(item.brand(), brand -> new ArrayList<>())

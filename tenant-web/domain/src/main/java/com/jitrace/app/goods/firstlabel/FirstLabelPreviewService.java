@@ -4,7 +4,7 @@ import com.jitrace.app.goods.code.CodeRevealService;
 import com.jitrace.app.goods.code.LabelAddressFinder;
 import com.jitrace.app.goods.label.LabelDesign;
 import com.jitrace.app.goods.label.LabelItemData;
-import com.jitrace.app.goods.label.LabelProof;
+import com.jitrace.app.goods.label.LabelPrintCheck;
 import com.jitrace.app.goods.label.LabelProofService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -45,7 +45,7 @@ public class FirstLabelPreviewService {
         FirstLabelStatus now = firstLabelProgressService.read();
         if (!now.isReadyFor(FirstLabelStatus.Next.SCAN)
                 || !(labelProofService.ofBatch(LabelDesign.STANDARD, now.ref(), "")
-                        instanceof LabelProof.Printable proof)) {
+                        instanceof LabelPrintCheck.Printable proof)) {
             return Optional.empty();
         }
         OrganisationId brand = unitOfWork.user().organisation();

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.goods.firstlabel.FirstLabelStatus.Next;
 import com.jitrace.app.goods.label.LabelFormat;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.ReleaseRange;
+import com.jitrace.app.goods.movement.command.ReleaseRangeCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.printing.PrintOrderService;
 import com.jitrace.app.goods.printing.PrintRequest;
@@ -106,7 +106,7 @@ public class FirstLabelService {
             return Optional.empty();
         }
         RecordingResult recorded = movementService.record(
-                new ReleaseRange(new GoodsSelection.Range(now.ref(), 0, now.count() - 1), Optional.empty()));
+                new ReleaseRangeCommand(new GoodsSelection.Range(now.ref(), 0, now.count() - 1), Optional.empty()));
         if (recorded instanceof RecordingResult.Waiting waiting) {
             unitOfWork.inTransaction(() -> firstLabelRepository.store(new FirstLabelProgress(
                     now.productId(),

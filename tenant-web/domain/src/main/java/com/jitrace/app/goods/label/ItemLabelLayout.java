@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 record ItemLabelLayout(
         LabelDesign design,
-        LabelFacts facts,
+        LabelCommonData facts,
         LabelCompactness fit,
         List<LabelElement> common,
         LabelElement.Symbol symbol,

@@ -22,7 +22,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /** Writes a run of labels as a ZIP of files, one after the other, with a manifest and a preview. */
-public record LabelArchive(LabelProof.Printable proof, LabelFormat format, int labelsPerFileMax) {
+public record LabelArchive(LabelPrintCheck.Printable proof, LabelFormat format, int labelsPerFileMax) {
     public static final int FILES_MAX = 1_000;
 
     /** A PDF ends with a full sheet, so that only the last file wastes labels. */

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  */
 public record LabelDesign(
         String name,
-        LabelStock stock,
+        LabelPaper stock,
         int width,
         int height,
         int dpi,
@@ -43,7 +43,7 @@ public record LabelDesign(
     /** For an order that names no design, and the start of a new one. */
     public static final LabelDesign STANDARD = new LabelDesign(
             "",
-            LabelStock.A4_24,
+            LabelPaper.A4_24,
             60,
             40,
             300,
@@ -75,7 +75,7 @@ public record LabelDesign(
     /** A design in the console's languages. */
     public LabelDesign(
             String name,
-            LabelStock stock,
+            LabelPaper stock,
             int width,
             int height,
             int dpi,
@@ -166,7 +166,7 @@ public record LabelDesign(
         CanonicalJson json = CanonicalJson.parse(stored.getBytes(StandardCharsets.UTF_8));
         return new LabelDesign(
                 json.text("name"),
-                LabelStock.valueOf(json.text("stock")),
+                LabelPaper.valueOf(json.text("stock")),
                 (int) json.whole("width"),
                 (int) json.whole("height"),
                 (int) json.whole("dpi"),

@@ -64,7 +64,7 @@ public class LabelDesignService {
                 || others.stream().anyMatch(one -> one.design().name().equalsIgnoreCase(design.name()))) {
             faults.add(FieldFault.of("name", "labels.name-bad", LabelDesign.NAME_CHARACTERS_MAX));
         }
-        if (labelProofService.ofSample(design) instanceof LabelProof.Unprintable not) {
+        if (labelProofService.ofSample(design) instanceof LabelPrintCheck.Unprintable not) {
             faults.addAll(not.faults());
         }
         if (!faults.isEmpty()) {

@@ -49,7 +49,7 @@ record LabelFileWriter(ItemLabelLayout layout, LabelTypesetter typesetter) {
     }
 
     private void writeRows(Iterator<LabelItemData> items, OutputStream out) throws IOException {
-        LabelFacts facts = layout.facts();
+        LabelCommonData facts = layout.facts();
         out.write(row(COLUMNS, "inner_code", "inner_link"));
         while (items.hasNext()) {
             LabelItemData item = items.next();

@@ -42,7 +42,7 @@ final class LabelLayoutSearch {
     }
 
     private final LabelDesign design;
-    private final LabelFacts facts;
+    private final LabelCommonData facts;
     private final LabelCompactness fit;
     private final LabelTypesetter typesetter;
     private final Barcode barcode;
@@ -50,7 +50,7 @@ final class LabelLayoutSearch {
     private final double border;
     private final double margin;
 
-    private LabelLayoutSearch(LabelDesign design, LabelFacts facts, LabelCompactness fit, LabelTypesetter typesetter) {
+    private LabelLayoutSearch(LabelDesign design, LabelCommonData facts, LabelCompactness fit, LabelTypesetter typesetter) {
         this.fit = fit;
         this.design = design;
         this.facts = facts;
@@ -60,7 +60,7 @@ final class LabelLayoutSearch {
                 ? new Barcode.Qr(facts.symbolLink(design.symbol(), LabelItemData.SAMPLE))
                 : Barcode.Gs1Matrix.fitting(facts.elements(code));
         sideModules = barcode.widthModules();
-        double edge = fit != LabelCompactness.USUAL && design.stock() == LabelStock.ROLL
+        double edge = fit != LabelCompactness.USUAL && design.stock() == LabelPaper.ROLL
                 ? THIN_MARGIN_MM
                 : design.stock().marginMillimetres();
         border = design.has(LabelPart.CERTIFICATE) && fit != LabelCompactness.BARE ? edge : 0;
@@ -68,7 +68,7 @@ final class LabelLayoutSearch {
     }
 
     /** Empty when the label is too small. */
-    static Optional<ItemLabelLayout> best(LabelDesign design, LabelFacts facts, LabelTypesetter typesetter) {
+    static Optional<ItemLabelLayout> best(LabelDesign design, LabelCommonData facts, LabelTypesetter typesetter) {
         return Stream.of(LabelCompactness.values())
                 .filter(fit -> fit.suits(design.symbol()))
                 .flatMap(fit -> new LabelLayoutSearch(design, facts, fit, typesetter).largest().stream())

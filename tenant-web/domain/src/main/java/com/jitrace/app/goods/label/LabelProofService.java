@@ -53,7 +53,7 @@ public class LabelProofService {
     }
 
     /** With a sample product and no lot. */
-    public LabelProof ofSample(LabelDesign design) {
+    public LabelPrintCheck ofSample(LabelDesign design) {
         return proof(
                 design,
                 BilingualText.of("fact.product").in(design.english().isEmpty() ? Language.CHINESE : Language.ENGLISH),
@@ -63,42 +63,42 @@ public class LabelProofService {
     }
 
     /** @param lotName of one of the product's lots, or "" */
-    public LabelProof ofBatch(LabelDesign design, String ref, String lotName) {
+    public LabelPrintCheck ofBatch(LabelDesign design, String ref, String lotName) {
         Optional<Product> found = unitOfWork.inTransaction(
                 () -> codeBatchRepository.find(ref).flatMap(batch -> productRepository.find(batch.productId())));
         return found.map(product -> ofProduct(design, product, lotName))
-                .orElseGet(() -> LabelProof.Unprintable.of("batch", "capture.unknown-batch"));
+                .orElseGet(() -> LabelPrintCheck.Unprintable.of("batch", "capture.unknown-batch"));
     }
 
     /** The same for one of the brand's products. */
-    public LabelProof ofProduct(LabelDesign design, Product product, String lotName) {
+    public LabelPrintCheck ofProduct(LabelDesign design, Product product, String lotName) {
         Optional<PrintedLot> lot = lotName.isEmpty()
                 ? Optional.of(PrintedLot.NONE)
                 : unitOfWork.inTransaction(
                         () -> lotRepository.find(product.id(), lotName).map(PrintedLot::of));
         if (lot.isEmpty()) {
-            return LabelProof.Unprintable.of("lot", "labels.lot-unknown", lotName);
+            return LabelPrintCheck.Unprintable.of("lot", "labels.lot-unknown", lotName);
         }
         OrganisationId brand = unitOfWork.user().organisation();
         String name = design.language()
                 .map(one -> product.sheet().words(Texts.in(one)).name())
                 .orElse(product.name());
-        LabelProof proof = productLabelTextReader
+        LabelPrintCheck proof = productLabelTextReader
                 .printedLines(brand, product.gtin(), design.language())
                 .map(lines -> proof(design, name, product.gtin(), lot.get(), lines))
-                .orElseGet(() -> LabelProof.Unprintable.of("", "packs.label-failed"));
-        return proof instanceof LabelProof.Printable fits
+                .orElseGet(() -> LabelPrintCheck.Unprintable.of("", "packs.label-failed"));
+        return proof instanceof LabelPrintCheck.Printable fits
                         && !design.symbol().isQr()
                         && productLabelTextReader.requiresQrCode(brand, product.gtin())
                 ? fits.with(LocalisableMessage.of("labels.qr-required"))
                 : proof;
     }
 
-    private LabelProof proof(LabelDesign design, String product, String gtin, PrintedLot lot, List<String> packLines) {
+    private LabelPrintCheck proof(LabelDesign design, String product, String gtin, PrintedLot lot, List<String> packLines) {
         SignedInUser who = unitOfWork.user();
-        return LabelProof.of(
+        return LabelPrintCheck.of(
                 design,
-                new LabelFacts(
+                new LabelCommonData(
                         who.organisationName(),
                         brandLogoReader.of(who.organisation()),
                         product,

@@ -11,7 +11,7 @@ import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.MappedTable.FieldRow;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.table.VoidedRowMark;
 import com.jitrace.app.text.BilingualText;
@@ -49,12 +49,12 @@ public class LotImporter implements Importer {
     }
 
     @Override
-    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
+    public ImportTable read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
         return ImportTableLimits.of(ROWS_MAX, fields()).read(bytes);
     }
 
     @Override
-    public List<ImportField> fields(Table table, ImportOptions options) {
+    public List<ImportField> fields(ImportTable table, ImportOptions options) {
         return fields();
     }
 

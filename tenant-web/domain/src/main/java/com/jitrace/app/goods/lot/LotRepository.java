@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.tenancy.IdGenerator;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.document.CommitmentFactory;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.chain.entry.AssignLot;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -131,7 +131,7 @@ public class LotRepository {
     /** Why a file's label that names no lot of the product should not open one. */
     public Optional<FieldFault> damagedBySpreadsheet(String product, String typed) {
         String label = tidy(typed);
-        if (Table.isShortened(label)) {
+        if (ImportTable.isShortened(label)) {
             return Optional.of(FieldFault.of("lot", "lots.shortened", label));
         }
         return !label.matches("[0-9]+")

@@ -134,7 +134,7 @@ public class GoodsMarkService {
     }
 
     private void publish(GoodsMarkKind mark, String title) {
-        eventPublisher.publish(new GoodsMarked(unitOfWork.newId()));
+        eventPublisher.publish(new GoodsMarkedEvent(unitOfWork.newId()));
         log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.GOODS_MARKED, mark + ": " + title);
     }
 }

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.media;
 import com.jitrace.app.goods.media.kind.FileFault;
 import com.jitrace.app.goods.media.kind.FileFormatCheck;
 import com.jitrace.app.goods.media.kind.MediaKind;
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -29,7 +29,7 @@ public class MediaUploadService {
     private static final int AT_ONCE_MAX = 4;
 
     private static final long WAIT_MILLIS_MAX = 1_000;
-    static final WorkSlots SLOTS = new WorkSlots("uploads", AT_ONCE_MAX, WAIT_MILLIS_MAX);
+    static final MemoryWorkSlots SLOTS = new MemoryWorkSlots("uploads", AT_ONCE_MAX, WAIT_MILLIS_MAX);
 
     public sealed interface Taking permits Taken, NotTaken {}
 

@@ -32,12 +32,12 @@ public class PictureRepository {
         session.persist(picture);
     }
 
-    void insert(SmallPicture smallPicture) {
+    void insert(PictureThumbnail smallPicture) {
         session.persist(smallPicture);
     }
 
-    Optional<SmallPicture> findSmallPicture(String id) {
-        return Optional.ofNullable(session.find(SmallPicture.class, id));
+    Optional<PictureThumbnail> findSmallPicture(String id) {
+        return Optional.ofNullable(session.find(PictureThumbnail.class, id));
     }
 
     public List<String> hashes() {

@@ -63,8 +63,8 @@ public class PictureService {
             return new NotTaken();
         }
         String hash = Hash.over(redrawn.get().jpeg()).hex();
-        SmallPicture small =
-                new SmallPicture(hash, ReencodedPicture.small(redrawn.get().jpeg()));
+        PictureThumbnail small =
+                new PictureThumbnail(hash, ReencodedPicture.small(redrawn.get().jpeg()));
         return databases.inTransaction(who.organisation(), () -> {
             MediaStorageUsage space = mediaSpaceRepository.lock();
             if (pictureRepository.find(hash).isEmpty()) {
@@ -86,7 +86,7 @@ public class PictureService {
     /** The smaller version of a picture, a JPEG. It is created at the first request if it does not exist yet. */
     public Optional<byte[]> small(OrganisationId organisation, String hash) {
         Optional<byte[]> known = databases.inTransaction(
-                organisation, () -> pictureRepository.findSmallPicture(hash).map(SmallPicture::content));
+                organisation, () -> pictureRepository.findSmallPicture(hash).map(PictureThumbnail::content));
         return known.isPresent() ? known : find(organisation, hash).map(picture -> make(organisation, picture));
     }
 
@@ -94,7 +94,7 @@ public class PictureService {
         byte[] small = ReencodedPicture.small(picture.content());
         try {
             return databases.inTransaction(organisation, () -> {
-                pictureRepository.insert(new SmallPicture(picture.hash(), small));
+                pictureRepository.insert(new PictureThumbnail(picture.hash(), small));
                 return small;
             });
         } catch (PersistenceException somebodyElseJustDid) {

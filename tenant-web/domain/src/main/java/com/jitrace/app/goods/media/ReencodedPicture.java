@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.media;
 
 import com.jitrace.app.limit.NoFreeSlotException;
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.limit.MemoryWorkSlots;
 import com.twelvemonkeys.imageio.plugins.webp.WebPImageReaderSpi;
 import java.awt.Color;
 import java.awt.Graphics2D;
@@ -40,10 +40,10 @@ record ReencodedPicture(byte[] jpeg, int width, int height) {
     private static final int AT_ONCE_MAX = 2;
 
     private static final long WAIT_MILLIS_MAX = 10_000;
-    static final WorkSlots SLOTS = new WorkSlots("pictures", AT_ONCE_MAX, WAIT_MILLIS_MAX);
+    static final MemoryWorkSlots SLOTS = new MemoryWorkSlots("pictures", AT_ONCE_MAX, WAIT_MILLIS_MAX);
 
     /** One slow picture at a time, so that the others always have a slot left. */
-    private static final WorkSlots SLOW_SLOTS = new WorkSlots("large pictures", 1, WAIT_MILLIS_MAX);
+    private static final MemoryWorkSlots SLOW_SLOTS = new MemoryWorkSlots("large pictures", 1, WAIT_MILLIS_MAX);
 
     private static final double JPEG_QUALITY = 0.82;
     private static final double SMALL_JPEG_QUALITY = 0.6;

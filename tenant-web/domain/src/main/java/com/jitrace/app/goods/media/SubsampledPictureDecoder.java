@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.media;
 
 import com.jitrace.app.limit.ReadMemoryBudget;
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.limit.MemoryWorkSlots;
 import com.twelvemonkeys.imageio.plugins.webp.WebPImageReaderSpi;
 import java.awt.Transparency;
 import java.awt.color.ColorSpace;
@@ -60,7 +60,7 @@ final class SubsampledPictureDecoder {
             }
             long ofDecoder =
                     in instanceof BoundedWebpStream webp ? webp.heapBytes() : (long) upload.length * METADATA_FACTOR;
-            try (WorkSlots.Slot memory = ReadMemoryBudget.reserve(ofDecoder + heapBytes(width, height))) {
+            try (MemoryWorkSlots.Slot memory = ReadMemoryBudget.reserve(ofDecoder + heapBytes(width, height))) {
                 int step = step(width, height, bytesPerPixel(reader));
                 ImageReadParam some = reader.getDefaultReadParam();
                 some.setSourceSubsampling(step, step, 0, 0);

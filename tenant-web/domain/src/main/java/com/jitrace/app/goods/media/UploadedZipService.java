@@ -2,7 +2,7 @@ package com.jitrace.app.goods.media;
 
 import com.jitrace.app.goods.media.kind.MediaKind;
 import com.jitrace.app.limit.NoFreeSlotException;
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -41,7 +41,7 @@ public class UploadedZipService {
     private static final long WAIT_MILLIS_MAX = 1_000;
 
     /** Not those of single uploads, because a ZIP file can take minutes. */
-    private static final WorkSlots SLOTS = new WorkSlots("ZIP files", AT_ONCE_MAX, WAIT_MILLIS_MAX);
+    private static final MemoryWorkSlots SLOTS = new MemoryWorkSlots("ZIP files", AT_ONCE_MAX, WAIT_MILLIS_MAX);
 
     /** With folders and the files that systems add. */
     private static final int ENTRIES_MAX = 4 * FILES_MAX;
@@ -75,7 +75,7 @@ public class UploadedZipService {
         if (!uploading.add(sender)) {
             throw new NoFreeSlotException(1, 0);
         }
-        try (WorkSlots.Slot slot = SLOTS.take();
+        try (MemoryWorkSlots.Slot slot = SLOTS.take();
                 UploadFile spooled = UploadFile.of(upload, BYTES_MAX)) {
             return spooled.bytes() > BYTES_MAX ? tooLarge() : unpack(spooled.file());
         } finally {

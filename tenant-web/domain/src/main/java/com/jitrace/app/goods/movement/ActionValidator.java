@@ -6,8 +6,8 @@ import com.jitrace.app.goods.despatch.DespatchRecorder;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
-import com.jitrace.app.goods.movement.command.ShipGoods;
-import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.movement.step.LabelLotDateReader;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
@@ -53,14 +53,14 @@ class ActionValidator {
         this.laterReturnValidator = laterReturnValidator;
     }
 
-    void check(MovementDraft draft, StepRound round) {
+    void check(MovementDraft draft, IndependentStepGroup round) {
         Map<String, Boolean> openWays = new HashMap<>();
         for (PlannedStep one : round.accepted()) {
             List<MovementRefusal> refusals = switch (one.action()) {
-                case Action.Release release ->
+                case StepAction.Release release ->
                     ofRelease(draft, one, release).stream().toList();
-                case Action.Ship ship -> ofShipment(draft, one, ship, openWays);
-                case Action.Pack pack ->
+                case StepAction.Ship ship -> ofShipment(draft, one, ship, openWays);
+                case StepAction.Pack pack ->
                     ofBarcode(one, pack).or(() -> ofPacking(draft, pack)).stream()
                             .toList();
                 default -> List.of();
@@ -71,7 +71,7 @@ class ActionValidator {
         laterReturnValidator.refuseOlderSales(draft.self, round);
     }
 
-    private Optional<MovementRefusal> ofRelease(MovementDraft draft, PlannedStep one, Action.Release release) {
+    private Optional<MovementRefusal> ofRelease(MovementDraft draft, PlannedStep one, StepAction.Release release) {
         if (release.lot().isEmpty()) {
             return release.days()
                     .expires()
@@ -97,8 +97,8 @@ class ActionValidator {
     }
 
     private List<MovementRefusal> ofShipment(
-            MovementDraft draft, PlannedStep one, Action.Ship ship, Map<String, Boolean> openWays) {
-        List<String> torn = ship.partialCase() == ShipGoods.PartialCase.ASK
+            MovementDraft draft, PlannedStep one, StepAction.Ship ship, Map<String, Boolean> openWays) {
+        List<String> torn = ship.partialCase() == ShipGoodsCommand.PartialCase.ASK
                 ? new WholeUnitFinder(draft.goods, Act.SHIP, one.goods).opened()
                 : List.of();
         if (!torn.isEmpty()) {
@@ -117,7 +117,7 @@ class ActionValidator {
     }
 
     /** The brand's GTIN on a carton is the same on each. */
-    private Optional<MovementRefusal> ofBarcode(PlannedStep one, Action.Pack pack) {
+    private Optional<MovementRefusal> ofBarcode(PlannedStep one, StepAction.Pack pack) {
         return pack.label()
                 .map(UnitNumber::value)
                 .filter(number -> Gtin.read(number)
@@ -130,10 +130,10 @@ class ActionValidator {
     }
 
     /** A number can be used again after a year, or when its unit is empty. */
-    private static Optional<MovementRefusal> ofPacking(MovementDraft draft, Action.Pack pack) {
+    private static Optional<MovementRefusal> ofPacking(MovementDraft draft, StepAction.Pack pack) {
         return pack.label()
                 .map(UnitNumber::value)
-                .filter(number -> pack.target() == Action.Pack.Target.NEW && draft.recentNumbers.contains(number))
+                .filter(number -> pack.target() == StepAction.Pack.Target.NEW && draft.recentNumbers.contains(number))
                 .filter(number -> !draft.goods
                         .contents(draft.unitId(number).orElseThrow())
                         .isEmpty())

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.movement.command.CorrectGoods;
+import com.jitrace.app.goods.movement.command.CorrectGoodsCommand;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
@@ -80,7 +80,7 @@ class CorrectionPlanner {
         return plan(who, reversals, shares, where);
     }
 
-    MovementPlan correct(SignedInUser who, CorrectGoods command) {
+    MovementPlan correct(SignedInUser who, CorrectGoodsCommand command) {
         OrganisationId self = who.organisation();
         ResolvedSelection named = resolver.asItems(self, command.goods());
         if (!named.refusals().isEmpty()) {
@@ -93,13 +93,13 @@ class CorrectionPlanner {
             return MovementPlan.refused("", "capture.one-brand");
         }
         String party = named.shares().getFirst().party().id();
-        LastSteps last = unitOfWork.readDatabaseOf(
+        LatestItemSteps last = unitOfWork.readDatabaseOf(
                 self, () -> movementQueries.lastSteps(SelectionBrandShare.itemsOf(named.shares())));
         if (!last.allAre(step -> step.author().equals(party))) {
             return MovementPlan.refused("", "capture.moved-on");
         } else if (!last.allAre(isMeant(self, command))) {
             return MovementPlan.refused(
-                    "", command.submissions().isEmpty() ? CorrectGoods.NO_SHIPMENT : "capture.moved-on");
+                    "", command.submissions().isEmpty() ? CorrectGoodsCommand.NO_SHIPMENT : "capture.moved-on");
         } else if (!last.canBeCorrected(unitOfWork.now())) {
             return MovementPlan.refused("", "capture.not-correctable-now");
         }
@@ -109,7 +109,7 @@ class CorrectionPlanner {
                 .orElseGet(() -> MovementPlan.refused("", "capture.part-of-unit"));
     }
 
-    private Predicate<ItemEvent> isMeant(OrganisationId self, CorrectGoods command) {
+    private Predicate<ItemEvent> isMeant(OrganisationId self, CorrectGoodsCommand command) {
         Set<String> entries = command.submissions().stream()
                 .flatMap(id -> certifiedRecordFinder.find(self, id).stream())
                 .flatMap(record -> IntStream.range(0, record.statements().size())

@@ -26,7 +26,7 @@ class LaterReturnValidator {
         this.movementStepQueries = movementStepQueries;
     }
 
-    void refuseOlderSales(OrganisationId self, StepRound round) {
+    void refuseOlderSales(OrganisationId self, IndependentStepGroup round) {
         Set<PlannedStep> timed = round.accepted().stream()
                 .filter(one -> one.step.act() == Act.SELL && one.step.at().isPresent())
                 .collect(Collectors.toSet());

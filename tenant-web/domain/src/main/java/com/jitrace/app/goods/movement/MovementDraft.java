@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.expected.ExpectedGoods;
+import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.StepDocument;
@@ -23,8 +23,8 @@ final class MovementDraft {
 
     final OrganisationId self;
     final List<PlannedStep> steps;
-    final ExpectedGoods goods;
-    final EarlierSteps earlier = new EarlierSteps();
+    final PendingGoodsState goods;
+    final AcceptedItemSteps earlier = new AcceptedItemSteps();
     final List<PlannedEntry> entries = new ArrayList<>();
 
     /** The numbers for new labels, by the id of their unit. */
@@ -54,7 +54,7 @@ final class MovementDraft {
     MovementDraft(
             OrganisationId self,
             List<PlannedStep> steps,
-            ExpectedGoods goods,
+            PendingGoodsState goods,
             Map<String, String> unitIds,
             Set<String> recentNumbers) {
         this.self = self;
@@ -90,18 +90,18 @@ final class MovementDraft {
                     goods.unit(repacked.getOrDefault(id, id)).isPresent() ? repacked.getOrDefault(id, id) : id);
         }
         for (PlannedStep one : accepted) {
-            Action action = one.lot()
-                    .<Action>map(lot ->
-                            Action.Release.of(lot, lotDays.getOrDefault(lotKey(one.products(), lot), LotDates.NONE)))
+            StepAction action = one.lot()
+                    .<StepAction>map(lot ->
+                            StepAction.Release.of(lot, lotDays.getOrDefault(lotKey(one.products(), lot), LotDates.NONE)))
                     .orElse(one.action());
             StepDocument plain = new StepDocument(action.act().written(), Map.of());
-            StepRound.grouped(
+            IndependentStepGroup.grouped(
                             Stream.concat(one.goods.stream(), one.contents.stream())
                                     .toList(),
                             share -> share.party().tenant())
                     .forEach((brand, shares) -> earlier.add(
                             SelectionBrandShare.itemsOf(shares),
-                            new EarlierSteps.Done(
+                            new AcceptedItemSteps.Done(
                                     action, one.step.where(), one.at, one.documents.getOrDefault(brand, plain))));
         }
     }

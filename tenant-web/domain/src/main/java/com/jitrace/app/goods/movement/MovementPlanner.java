@@ -2,26 +2,26 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.lot.LotDates;
-import com.jitrace.app.goods.movement.command.CorrectGoods;
-import com.jitrace.app.goods.movement.command.CorrectRecord;
-import com.jitrace.app.goods.movement.command.FillCases;
+import com.jitrace.app.goods.movement.command.CorrectGoodsCommand;
+import com.jitrace.app.goods.movement.command.CorrectRecordCommand;
+import com.jitrace.app.goods.movement.command.FillCasesCommand;
 import com.jitrace.app.goods.movement.command.MovementCommand;
 import com.jitrace.app.goods.movement.command.NameLotCommand;
-import com.jitrace.app.goods.movement.command.PackGoods;
-import com.jitrace.app.goods.movement.command.ReceiveGoods;
-import com.jitrace.app.goods.movement.command.RecordStep;
-import com.jitrace.app.goods.movement.command.ReleaseAndPackGoods;
-import com.jitrace.app.goods.movement.command.ReleaseGoods;
-import com.jitrace.app.goods.movement.command.ReleaseRange;
-import com.jitrace.app.goods.movement.command.ReturnGoods;
-import com.jitrace.app.goods.movement.command.SellGoods;
-import com.jitrace.app.goods.movement.command.ShipGoods;
-import com.jitrace.app.goods.movement.command.StepForPartner;
-import com.jitrace.app.goods.movement.command.TransferGoods;
-import com.jitrace.app.goods.movement.command.UnpackGoods;
-import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.command.PackGoodsCommand;
+import com.jitrace.app.goods.movement.command.ReceiveGoodsCommand;
+import com.jitrace.app.goods.movement.command.RecordStepCommand;
+import com.jitrace.app.goods.movement.command.ReleaseAndPackCommand;
+import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
+import com.jitrace.app.goods.movement.command.ReleaseRangeCommand;
+import com.jitrace.app.goods.movement.command.ReturnGoodsCommand;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
+import com.jitrace.app.goods.movement.command.PartnerStepCommand;
+import com.jitrace.app.goods.movement.command.SiteTransferCommand;
+import com.jitrace.app.goods.movement.command.UnpackGoodsCommand;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.movement.step.LabelLotDateReader;
-import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.outcome.MovementBlockReason;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.PlaceInput;
@@ -75,68 +75,68 @@ class MovementPlanner {
 
     MovementPlan plan(SignedInUser who, MovementCommand command, Map<String, String> values) {
         return switch (command) {
-            case ReleaseGoods release -> release(who, release, values);
-            case ReleaseRange release ->
+            case ReleaseGoodsCommand release -> release(who, release, values);
+            case ReleaseRangeCommand release ->
                 planAll(
                         who,
                         divided(release.items(), Limits.ENTRY_ITEMS_MAX)
-                                .map(some -> step(Action.Release.of("", LotDates.NONE), some, release.where(), values))
+                                .map(some -> step(StepAction.Release.of("", LotDates.NONE), some, release.where(), values))
                                 .toList());
-            case ShipGoods ship -> planOne(who, step(ship, false, values));
-            case TransferGoods transfer ->
-                planOne(who, new Step(0, new Action.Transfer(), transfer.goods(), Optional.of(transfer.to())));
-            case ReceiveGoods receive -> planOne(who, step(receive, false, values));
-            case SellGoods sell -> planOne(who, step(sell, false, values));
-            case StepForPartner(MovementCommand step) -> planOne(who, step(step, true, values));
-            case ReturnGoods back -> planOne(who, step(new Action.Return(), back.goods(), back.where(), values));
-            case RecordStep step ->
-                planOne(who, step(new Action.PackStep(step.step()), step.goods(), step.where(), values));
-            case PackGoods pack -> pack(who, List.of(), pack);
-            case ReleaseAndPackGoods both -> releaseAndPack(who, both.packing());
-            case FillCases fill -> fill(who, fill);
-            case UnpackGoods unpack ->
-                planOne(who, new Step(0, new Action.Unpack(unpack.unit()), unpack.contents(), unpack.where()));
+            case ShipGoodsCommand ship -> planOne(who, step(ship, false, values));
+            case SiteTransferCommand transfer ->
+                planOne(who, new MovementStep(0, new StepAction.Transfer(), transfer.goods(), Optional.of(transfer.to())));
+            case ReceiveGoodsCommand receive -> planOne(who, step(receive, false, values));
+            case SellGoodsCommand sell -> planOne(who, step(sell, false, values));
+            case PartnerStepCommand(MovementCommand step) -> planOne(who, step(step, true, values));
+            case ReturnGoodsCommand back -> planOne(who, step(new StepAction.Return(), back.goods(), back.where(), values));
+            case RecordStepCommand step ->
+                planOne(who, step(new StepAction.PackStep(step.step()), step.goods(), step.where(), values));
+            case PackGoodsCommand pack -> pack(who, List.of(), pack);
+            case ReleaseAndPackCommand both -> releaseAndPack(who, both.packing());
+            case FillCasesCommand fill -> fill(who, fill);
+            case UnpackGoodsCommand unpack ->
+                planOne(who, new MovementStep(0, new StepAction.Unpack(unpack.unit()), unpack.contents(), unpack.where()));
             case NameLotCommand name -> laterLots.plan(who, name);
-            case CorrectGoods correct -> corrections.correct(who, correct);
-            case CorrectRecord correct -> corrections.correct(who, correct.submission(), correct.where());
+            case CorrectGoodsCommand correct -> corrections.correct(who, correct);
+            case CorrectRecordCommand correct -> corrections.correct(who, correct.submission(), correct.where());
         };
     }
 
     /** Of a shipment, receipt or sale. */
-    private static Step step(MovementCommand command, boolean forPartner, Map<String, String> values) {
+    private static MovementStep step(MovementCommand command, boolean forPartner, Map<String, String> values) {
         return switch (command) {
-            case ShipGoods ship ->
+            case ShipGoodsCommand ship ->
                 step(
-                        new Action.Ship(ship.toParty(), ship.advice(), ship.partialCase(), forPartner),
+                        new StepAction.Ship(ship.toParty(), ship.advice(), ship.partialCase(), forPartner),
                         ship.goods(),
                         ship.where(),
                         values);
-            case ReceiveGoods receive -> step(new Action.Receive(forPartner), receive.goods(), receive.where(), values);
-            case SellGoods sell ->
-                new Step(0, new Action.Sell(forPartner), sell.goods(), Optional.of(sell.where()), sell.at(), values);
+            case ReceiveGoodsCommand receive -> step(new StepAction.Receive(forPartner), receive.goods(), receive.where(), values);
+            case SellGoodsCommand sell ->
+                new MovementStep(0, new StepAction.Sell(forPartner), sell.goods(), Optional.of(sell.where()), sell.at(), values);
             default -> throw new IllegalArgumentException("not a shipment, receipt or sale: " + command);
         };
     }
 
-    private static Step step(
-            Action action, GoodsSelection goods, Optional<PlaceInput> where, Map<String, String> values) {
-        return new Step(0, action, goods, where, Optional.empty(), values);
+    private static MovementStep step(
+            StepAction action, GoodsSelection goods, Optional<PlaceInput> where, Map<String, String> values) {
+        return new MovementStep(0, action, goods, where, Optional.empty(), values);
     }
 
-    private MovementPlan planOne(SignedInUser who, Step step) {
+    private MovementPlan planOne(SignedInUser who, MovementStep step) {
         return planAll(who, List.of(step));
     }
 
     /** The refusals of a later act would only follow from those of the first. */
-    private MovementPlan planAll(SignedInUser who, List<Step> named) {
-        List<Step> steps = named.stream()
+    private MovementPlan planAll(SignedInUser who, List<MovementStep> named) {
+        List<MovementStep> steps = named.stream()
                 .flatMap(step -> atSiteOfItsBrand(who, step).stream())
                 .toList();
         if (steps.size() < named.size()) {
             return MovementPlan.refused("", "sites.of-other-brand");
         }
-        CheckedSteps checked = checker.check(who.organisation(), steps);
-        List<CheckedSteps.RefusedStep> refused = checked.refused();
+        ValidatedSteps checked = checker.check(who.organisation(), steps);
+        List<ValidatedSteps.RefusedStep> refused = checked.refused();
         return refused.isEmpty()
                 ? new MovementPlan.Deferred(() -> new MovementPlan.Ready(writer.of(who, checked)))
                 : new MovementPlan.Refused(refused.stream()
@@ -148,7 +148,7 @@ class MovementPlanner {
     }
 
     /** Empty if the step's site is one that only other brands have listed. */
-    Optional<Step> atSiteOfItsBrand(SignedInUser who, Step step) {
+    Optional<MovementStep> atSiteOfItsBrand(SignedInUser who, MovementStep step) {
         Map<OrganisationId, PlaceInput> byBrand =
                 step.where().map(PlaceInput::byBrand).orElse(Map.of());
         if (byBrand.isEmpty()) {
@@ -163,22 +163,22 @@ class MovementPlanner {
                 ? Optional.of(step)
                 : places.getFirst()
                         .filter(place -> places.size() == 1)
-                        .map(place -> new Step(
+                        .map(place -> new MovementStep(
                                 step.row(), step.action(), step.goods(), Optional.of(place), step.at(), step.values()));
     }
 
     /** Scanned labels can carry lots and days; each lot is then a step of its own. */
-    private MovementPlan release(SignedInUser who, ReleaseGoods command, Map<String, String> values) {
-        Action.Release stated = new Action.Release(command.lot(), command.days());
+    private MovementPlan release(SignedInUser who, ReleaseGoodsCommand command, Map<String, String> values) {
+        StepAction.Release stated = new StepAction.Release(command.lot(), command.days());
         if (!(command.goods() instanceof GoodsSelection.Codes(List<String> typed))
                 || typed.isEmpty()
                 || typed.size() > GoodsSelection.Codes.CODES_MAX) {
             return planOne(who, step(stated, command.goods(), command.where(), values));
         }
         List<MovementRefusal> faults = new ArrayList<>();
-        Map<Map.Entry<Action.Release, String>, List<String>> byLot = StepRound.grouped(typed, text -> {
+        Map<Map.Entry<StepAction.Release, String>, List<String>> byLot = IndependentStepGroup.grouped(typed, text -> {
             ScannedLabelText label = ScannedLabelText.of(text);
-            Action.Release release = LabelLotDateReader.of(stated, label, fault -> faults.add(fault.withSubject(text)));
+            StepAction.Release release = LabelLotDateReader.of(stated, label, fault -> faults.add(fault.withSubject(text)));
             return Map.entry(release, release.equals(stated) ? "" : label.gtin());
         });
         return faults.isEmpty()
@@ -194,25 +194,25 @@ class MovementPlanner {
                 : new MovementPlan.Refused(faults);
     }
 
-    private MovementPlan pack(SignedInUser who, List<Step> before, PackGoods command) {
+    private MovementPlan pack(SignedInUser who, List<MovementStep> before, PackGoodsCommand command) {
         Optional<UnitNumber> label = command.sscc().flatMap(UnitNumber::read);
         if (command.sscc().isPresent() && label.isEmpty()) {
             String typed = command.sscc().get();
             return MovementPlan.refused(typed, Sscc.isMeant(typed) ? "capture.sscc-check" : "capture.sscc");
         }
-        Action.Pack.Target target = command.unit().isPresent() ? Action.Pack.Target.KNOWN : Action.Pack.Target.NEW;
-        Step packing = new Step(
+        StepAction.Pack.Target target = command.unit().isPresent() ? StepAction.Pack.Target.KNOWN : StepAction.Pack.Target.NEW;
+        MovementStep packing = new MovementStep(
                 0,
-                new Action.Pack(command.unit().orElseGet(idGenerator::next), target, label, true),
+                new StepAction.Pack(command.unit().orElseGet(idGenerator::next), target, label, true),
                 command.contents(),
                 command.where());
         return planAll(who, Stream.concat(before.stream(), Stream.of(packing)).toList());
     }
 
     /** Releases the items that are not released yet, if that is the only obstacle. */
-    private MovementPlan releaseAndPack(SignedInUser who, PackGoods command) {
+    private MovementPlan releaseAndPack(SignedInUser who, PackGoodsCommand command) {
         List<MovementRefusal> faults = new ArrayList<>();
-        List<Step> releases = new ArrayList<>(labelledReleases(who, command, faults::add));
+        List<MovementStep> releases = new ArrayList<>(labelledReleases(who, command, faults::add));
         MovementPlan plan = faults.isEmpty() ? pack(who, releases, command) : new MovementPlan.Refused(faults);
         // an answer names only the first refusals
         while (plan instanceof MovementPlan.Refused(List<MovementRefusal> refusals)
@@ -220,9 +220,9 @@ class MovementPlanner {
                         .allMatch(refusal -> refusal.code().equals(MovementBlockReason.NOT_RELEASED.code()))) {
             refusals.stream()
                     .map(refusal -> refusal.blocked().orElseThrow().goods())
-                    .forEach(items -> releases.add(new Step(
+                    .forEach(items -> releases.add(new MovementStep(
                             0,
-                            Action.Release.of("", LotDates.NONE),
+                            StepAction.Release.of("", LotDates.NONE),
                             new GoodsSelection.Range(items.ref(), items.first(), items.last()),
                             command.where())));
             plan = pack(who, releases, command);
@@ -231,24 +231,24 @@ class MovementPlanner {
     }
 
     /** One for each item that is not released yet, and whose scanned label has a lot or days. */
-    private List<Step> labelledReleases(SignedInUser who, PackGoods command, Consumer<MovementRefusal> faults) {
+    private List<MovementStep> labelledReleases(SignedInUser who, PackGoodsCommand command, Consumer<MovementRefusal> faults) {
         if (!(command.contents() instanceof GoodsSelection.Codes(List<String> typed))
                 || typed.size() > GoodsSelection.Codes.CODES_MAX) {
             return List.of();
         }
-        Action.Release plain = Action.Release.of("", LotDates.NONE);
-        List<Step> steps = typed.stream()
+        StepAction.Release plain = StepAction.Release.of("", LotDates.NONE);
+        List<MovementStep> steps = typed.stream()
                 .filter(text -> ScannedLabelText.code(text).isPresent() || !SelectedItems.isUnit(text))
-                .map(text -> new Step(
+                .map(text -> new MovementStep(
                         0,
                         LabelLotDateReader.of(plain, ScannedLabelText.of(text), faults),
                         new GoodsSelection.Codes(List.of(text)),
                         command.where()))
                 .filter(step -> !step.action().equals(plain))
                 .toList();
-        CheckedSteps checked = checker.check(who.organisation(), steps);
+        ValidatedSteps checked = checker.check(who.organisation(), steps);
         checked.refused().stream()
-                .map(CheckedSteps.RefusedStep::refusal)
+                .map(ValidatedSteps.RefusedStep::refusal)
                 .filter(refusal -> !refusal.code().equals(MovementBlockReason.RELEASED.code())
                         && !refusal.code().equals("capture.no-unit"))
                 .distinct()
@@ -257,10 +257,10 @@ class MovementPlanner {
     }
 
     /** The items are checked as one case first, so that a refusal uses up no numbers. */
-    private MovementPlan fill(SignedInUser who, FillCases command) {
-        CheckedSteps asOne = checker.check(
+    private MovementPlan fill(SignedInUser who, FillCasesCommand command) {
+        ValidatedSteps asOne = checker.check(
                 who.organisation(),
-                List.of(new Step(0, newUnit(Collections.emptyIterator()), command.items(), command.where())));
+                List.of(new MovementStep(0, newUnit(Collections.emptyIterator()), command.items(), command.where())));
         if (!asOne.refused().isEmpty()) {
             return new MovementPlan.Refused(asOne.refused().getFirst().refusals());
         }
@@ -269,24 +269,24 @@ class MovementPlanner {
             Iterator<Sscc> numbers = command.numbers()
                     .next(brand, command.cases() + (command.pallet() ? 1 : 0))
                     .iterator();
-            List<Step> steps = new ArrayList<>();
+            List<MovementStep> steps = new ArrayList<>();
             List<String> cases = new ArrayList<>();
             divided(command.items(), command.each()).forEach(items -> {
-                Action.Pack packing = newUnit(numbers);
+                StepAction.Pack packing = newUnit(numbers);
                 cases.add(packing.unit());
-                steps.add(new Step(0, packing, items, command.where()));
+                steps.add(new MovementStep(0, packing, items, command.where()));
             });
             if (command.pallet()) {
-                steps.add(new Step(0, newUnit(numbers), new GoodsSelection.Found(List.of(), cases), command.where()));
+                steps.add(new MovementStep(0, newUnit(numbers), new GoodsSelection.Found(List.of(), cases), command.where()));
             }
             return planAll(who, steps);
         });
     }
 
-    private Action.Pack newUnit(Iterator<Sscc> numbers) {
-        return new Action.Pack(
+    private StepAction.Pack newUnit(Iterator<Sscc> numbers) {
+        return new StepAction.Pack(
                 idGenerator.next(),
-                Action.Pack.Target.NEW,
+                StepAction.Pack.Target.NEW,
                 numbers.hasNext() ? Optional.of(UnitNumber.of(numbers.next())) : Optional.empty(),
                 false);
     }

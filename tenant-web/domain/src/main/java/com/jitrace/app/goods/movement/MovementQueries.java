@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.expected.ItemMap;
+import com.jitrace.app.goods.expected.ItemValueMap;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
@@ -32,12 +32,12 @@ class MovementQueries {
         this.itemRunRepository = itemRunRepository;
     }
 
-    LastSteps lastSteps(List<BatchItems> items) {
-        ItemMap<Optional<ItemEvent>> last = new ItemMap<>(Optional.empty());
+    LatestItemSteps lastSteps(List<BatchItems> items) {
+        ItemValueMap<Optional<ItemEvent>> last = new ItemValueMap<>(Optional.empty());
         items.forEach(some -> itemEventRepository
                 .near(some.batch(), ItemStateRun.Span.of(some), Long.MAX_VALUE)
                 .forEach(step -> last.put(step.ref(), step.first(), step.last(), Optional.of(step))));
-        return new LastSteps(last.of(items));
+        return new LatestItemSteps(last.of(items));
     }
 
     boolean hasAuthorisationToRelease() {

@@ -1,22 +1,22 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.movement.command.CorrectGoods;
-import com.jitrace.app.goods.movement.command.CorrectRecord;
-import com.jitrace.app.goods.movement.command.FillCases;
+import com.jitrace.app.goods.movement.command.CorrectGoodsCommand;
+import com.jitrace.app.goods.movement.command.CorrectRecordCommand;
+import com.jitrace.app.goods.movement.command.FillCasesCommand;
 import com.jitrace.app.goods.movement.command.MovementCommand;
 import com.jitrace.app.goods.movement.command.NameLotCommand;
-import com.jitrace.app.goods.movement.command.PackGoods;
-import com.jitrace.app.goods.movement.command.ReceiveGoods;
-import com.jitrace.app.goods.movement.command.RecordStep;
-import com.jitrace.app.goods.movement.command.ReleaseAndPackGoods;
-import com.jitrace.app.goods.movement.command.ReleaseGoods;
-import com.jitrace.app.goods.movement.command.ReleaseRange;
-import com.jitrace.app.goods.movement.command.ReturnGoods;
-import com.jitrace.app.goods.movement.command.SellGoods;
-import com.jitrace.app.goods.movement.command.ShipGoods;
-import com.jitrace.app.goods.movement.command.StepForPartner;
-import com.jitrace.app.goods.movement.command.TransferGoods;
-import com.jitrace.app.goods.movement.command.UnpackGoods;
+import com.jitrace.app.goods.movement.command.PackGoodsCommand;
+import com.jitrace.app.goods.movement.command.ReceiveGoodsCommand;
+import com.jitrace.app.goods.movement.command.RecordStepCommand;
+import com.jitrace.app.goods.movement.command.ReleaseAndPackCommand;
+import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
+import com.jitrace.app.goods.movement.command.ReleaseRangeCommand;
+import com.jitrace.app.goods.movement.command.ReturnGoodsCommand;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
+import com.jitrace.app.goods.movement.command.PartnerStepCommand;
+import com.jitrace.app.goods.movement.command.SiteTransferCommand;
+import com.jitrace.app.goods.movement.command.UnpackGoodsCommand;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -75,22 +75,22 @@ public class MovementRoles {
 
     private static Act act(MovementCommand command) {
         return switch (command) {
-            case StepForPartner(MovementCommand step) -> act(step);
-            case ReleaseGoods release -> Act.RELEASE;
-            case ReleaseRange release -> Act.RELEASE;
-            case ReleaseAndPackGoods both -> Act.RELEASE;
+            case PartnerStepCommand(MovementCommand step) -> act(step);
+            case ReleaseGoodsCommand release -> Act.RELEASE;
+            case ReleaseRangeCommand release -> Act.RELEASE;
+            case ReleaseAndPackCommand both -> Act.RELEASE;
             case NameLotCommand name -> Act.RELEASE;
-            case PackGoods pack -> Act.PACK;
-            case FillCases fill -> Act.PACK;
-            case UnpackGoods unpack -> Act.UNPACK;
-            case ShipGoods ship -> Act.SHIP;
-            case TransferGoods transfer -> Act.SHIP;
-            case ReceiveGoods receive -> Act.RECEIVE;
-            case SellGoods sell -> Act.SELL;
-            case ReturnGoods back -> Act.RETURN;
-            case RecordStep step -> Act.OBSERVE;
-            case CorrectRecord correct -> Act.CORRECT;
-            case CorrectGoods correct -> Act.CORRECT;
+            case PackGoodsCommand pack -> Act.PACK;
+            case FillCasesCommand fill -> Act.PACK;
+            case UnpackGoodsCommand unpack -> Act.UNPACK;
+            case ShipGoodsCommand ship -> Act.SHIP;
+            case SiteTransferCommand transfer -> Act.SHIP;
+            case ReceiveGoodsCommand receive -> Act.RECEIVE;
+            case SellGoodsCommand sell -> Act.SELL;
+            case ReturnGoodsCommand back -> Act.RETURN;
+            case RecordStepCommand step -> Act.OBSERVE;
+            case CorrectRecordCommand correct -> Act.CORRECT;
+            case CorrectGoodsCommand correct -> Act.CORRECT;
         };
     }
 }

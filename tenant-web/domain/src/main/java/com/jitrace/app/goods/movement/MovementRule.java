@@ -42,7 +42,7 @@ public interface MovementRule {
     List<MovementRefusal> refusals(OrganisationId self, Movement movement);
 
     /** The same for a rule that has more to say than refusals. */
-    default MovementRuling judge(OrganisationId self, Movement movement) {
-        return MovementRuling.of(refusals(self, movement));
+    default MovementRuleResult judge(OrganisationId self, Movement movement) {
+        return MovementRuleResult.of(refusals(self, movement));
     }
 }

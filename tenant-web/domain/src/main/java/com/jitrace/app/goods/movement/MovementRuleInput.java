@@ -3,7 +3,7 @@ package com.jitrace.app.goods.movement;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
-import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
@@ -17,14 +17,14 @@ import java.util.Set;
 
 /** What the rules of one stage are told of a step beside its goods. Steps with equal questions are asked about together. */
 record MovementRuleInput(
-        Action action,
+        StepAction action,
         Optional<PlaceInput> where,
         Optional<LocalDate> day,
         Map<String, String> values,
         Set<String> products) {
 
-    private static final Action ANY_PACKING = Action.Pack.into("");
-    private static final Action ANY_UNPACKING = new Action.Unpack("");
+    private static final StepAction ANY_PACKING = StepAction.Pack.into("");
+    private static final StepAction ANY_UNPACKING = new StepAction.Unpack("");
 
     static MovementRuleInput of(PlannedStep one, MovementRule.Stage stage) {
         boolean forPacks = stage == MovementRule.Stage.PACKS;
@@ -33,10 +33,10 @@ record MovementRuleInput(
         Optional<PlaceInput> where = one.step.where();
         return new MovementRuleInput(
                 switch (one.action()) {
-                    case Action.Ship ship -> new Action.Ship(ship.to(), DespatchAdvice.NONE);
-                    case Action.Pack pack -> ANY_PACKING;
-                    case Action.Unpack unpack -> ANY_UNPACKING;
-                    case Action other -> other;
+                    case StepAction.Ship ship -> new StepAction.Ship(ship.to(), DespatchAdvice.NONE);
+                    case StepAction.Pack pack -> ANY_PACKING;
+                    case StepAction.Unpack unpack -> ANY_UNPACKING;
+                    case StepAction other -> other;
                 },
                 withCity ? where : where.map(place -> new PlaceInput(place.region(), "")),
                 where.filter(place -> one.step.act() == Act.SELL)
@@ -44,32 +44,32 @@ record MovementRuleInput(
                 forPacks ? one.step.values() : Map.of(),
                 // equal values can pass for one product and fail for another
                 forPacks
-                                && (one.action() instanceof Action.PackStep
+                                && (one.action() instanceof StepAction.PackStep
                                         || !one.step.values().isEmpty())
                         ? one.products()
                         : Set.of());
     }
 
     /** One movement; for a transfer one for each brand, because the addressee is the organisation's party there. */
-    List<Movement> about(List<PlannedStep> steps, EarlierSteps earlier) {
+    List<Movement> about(List<PlannedStep> steps, AcceptedItemSteps earlier) {
         List<SelectionBrandShare> shares = new ArrayList<>(SelectionBrandShare.joined(steps.stream()
                 .flatMap(one -> one.goods.stream())
                 .filter(share -> share.unit().isEmpty())
                 .toList()));
         // each unit has an entry of its own, which needs an authorisation only for its products
-        StepRound.grouped(steps.stream().flatMap(one -> one.contents.stream()).toList(), SelectionBrandShare::products)
+        IndependentStepGroup.grouped(steps.stream().flatMap(one -> one.contents.stream()).toList(), SelectionBrandShare::products)
                 .values()
                 .forEach(some -> shares.addAll(SelectionBrandShare.joined(some)));
-        Action.Release release =
-                action instanceof Action.Release stated ? stated : Action.Release.of("", LotDates.NONE);
+        StepAction.Release release =
+                action instanceof StepAction.Release stated ? stated : StepAction.Release.of("", LotDates.NONE);
         StepInput input = new StepInput(
-                action instanceof Action.PackStep step ? step.name() : "",
+                action instanceof StepAction.PackStep step ? step.name() : "",
                 release.lot().orElse(""),
                 release.days(),
                 values,
                 scanned(steps),
                 earlier);
-        return StepRound.grouped(shares, this::addressee).entrySet().stream()
+        return IndependentStepGroup.grouped(shares, this::addressee).entrySet().stream()
                 .map(to -> new Movement(
                         Movement.Procedure.PLAIN, action.act(), where, to.getValue(), to.getKey(), day, input))
                 .toList();
@@ -77,8 +77,8 @@ record MovementRuleInput(
 
     private String addressee(SelectionBrandShare share) {
         return switch (action) {
-            case Action.Ship ship -> ship.to();
-            case Action.Transfer transfer -> share.party().id();
+            case StepAction.Ship ship -> ship.to();
+            case StepAction.Transfer transfer -> share.party().id();
             default -> "";
         };
     }

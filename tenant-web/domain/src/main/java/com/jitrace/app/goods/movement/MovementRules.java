@@ -30,15 +30,15 @@ public class MovementRules {
     }
 
     /** The same, and what packs add. */
-    public MovementRuling judge(OrganisationId self, Movement movement) {
-        MovementRuling ruling = MovementRuling.of(List.of());
+    public MovementRuleResult judge(OrganisationId self, Movement movement) {
+        MovementRuleResult ruling = MovementRuleResult.of(List.of());
         for (MovementRule.Stage stage : MovementRule.Stage.values()) {
             for (MovementRule rule : of(stage, movement.procedure(), movement.act())) {
                 ruling = ruling.and(rule.judge(self, movement));
             }
             if (!ruling.refusals().isEmpty()) {
-                return MovementRuling.of(ruling.refusals().stream()
-                        .limit(MovementRuling.REFUSALS_MAX)
+                return MovementRuleResult.of(ruling.refusals().stream()
+                        .limit(MovementRuleResult.REFUSALS_MAX)
                         .toList());
             }
         }

@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.movement.command.MovementCommand;
-import com.jitrace.app.goods.movement.command.SellGoods;
-import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
+import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.outcome.RefusalRollbackException;
@@ -70,7 +70,7 @@ public class MovementService {
 
     /** @param values of packs' fields by {@code pack.attribute}, for a release, shipment, receipt, sale, return or business step */
     public RecordingResult record(MovementCommand command, Map<String, String> values) {
-        if (command instanceof SellGoods sale) {
+        if (command instanceof SellGoodsCommand sale) {
             return sell(sale, values, Optional.empty());
         }
         SignedInUser who = unitOfWork.user();
@@ -80,7 +80,7 @@ public class MovementService {
 
     /** The same for a sale, whose request may have an idempotency key. */
     public RecordingResult sell(
-            SellGoods sale, Map<String, String> values, Optional<IdempotentAnswer<RecordingResult.Waiting>> keyed) {
+            SellGoodsCommand sale, Map<String, String> values, Optional<IdempotentAnswer<RecordingResult.Waiting>> keyed) {
         SignedInUser who = unitOfWork.user();
         movementRoles.require(sale);
         return saleBatcher.record(who, sale, values, keyed, () -> recordAlone(who, sale, values));
@@ -99,14 +99,14 @@ public class MovementService {
      * Checks each step against the goods as the accepted steps before it leave them. It records nothing, but a brand hears of its goods in another
      * partner's list.
      */
-    public CheckedSteps check(List<Step> steps) {
+    public ValidatedSteps check(List<MovementStep> steps) {
         SignedInUser who = userFor(steps);
         return refusedAttemptWatcher.check(who.organisation(), steps);
     }
 
-    private SignedInUser userFor(List<Step> steps) {
+    private SignedInUser userFor(List<MovementStep> steps) {
         SignedInUser who = unitOfWork.user();
-        steps.stream().map(Step::act).distinct().forEach(act -> movementRoles.require(act));
+        steps.stream().map(MovementStep::act).distinct().forEach(act -> movementRoles.require(act));
         return who;
     }
 
@@ -116,7 +116,7 @@ public class MovementService {
      * @param transaction the caller's work in that transaction, such as a guard against repeats; it calls the supplier at most once to write the
      *     rows, and is repeated when the transaction loses a race
      */
-    public <T> T record(CheckedSteps list, Function<Supplier<RecordingResult>, T> transaction) {
+    public <T> T record(ValidatedSteps list, Function<Supplier<RecordingResult>, T> transaction) {
         SignedInUser who = userFor(list.accepted());
         Supplier<RecordingResult> write = writer.of(who, list);
         return unitOfWork.inDatabaseOf(who.organisation(), () -> transaction.apply(() -> write.get()));
@@ -128,7 +128,7 @@ public class MovementService {
      * @param first the caller's work in that transaction; a refusal stops it
      * @return why nothing was recorded; empty when all was
      */
-    public List<MovementRefusal> recordAll(List<CheckedSteps> lists, Supplier<Optional<MovementRefusal>> first) {
+    public List<MovementRefusal> recordAll(List<ValidatedSteps> lists, Supplier<Optional<MovementRefusal>> first) {
         List<Supplier<RecordingResult>> writers = lists.stream()
                 .filter(list -> !list.accepted().isEmpty())
                 .map(list -> writer.of(userFor(list.accepted()), list))

@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.custody.CustodyCheck;
-import com.jitrace.app.goods.expected.ExpectedGoods;
-import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.expected.PendingGoodsState;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks the custody for steps that a brand records {@linkplain Action#forPartner for its partners}. */
+/** Checks the custody for steps that a brand records {@linkplain StepAction#forPartner for its partners}. */
 @ApplicationScoped
 class PartnerStepCheck {
     private final Databases databases;
@@ -56,7 +56,7 @@ class PartnerStepCheck {
 
     private static void check(MovementDraft draft, PlannedStep one, SelectionBrandShare share, Set<String> silent) {
         CustodyCheck check = new CustodyCheck(draft.goods, share.party().id(), true);
-        String addressee = one.action() instanceof Action.Ship ship ? ship.to() : "";
+        String addressee = one.action() instanceof StepAction.Ship ship ? ship.to() : "";
         check.itemsOfPartner(share.items(), silent::contains, addressee)
                 .forEach(blocked -> one.refuse(blocked.refusal()));
         share.unit()
@@ -85,7 +85,7 @@ class PartnerStepCheck {
         }
     }
 
-    private static Stream<String> withInnerUnits(ExpectedGoods goods, String unit) {
+    private static Stream<String> withInnerUnits(PendingGoodsState goods, String unit) {
         return Stream.concat(Stream.of(unit), goods.unitsIn(unit).flatMap(inner -> withInnerUnits(goods, inner)));
     }
 }

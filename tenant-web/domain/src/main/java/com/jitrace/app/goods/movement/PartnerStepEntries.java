@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.expected.ExpectedGoods;
+import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.expected.ItemListJoiner;
-import com.jitrace.app.goods.expected.ItemMap;
-import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.expected.ItemValueMap;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.recording.EventRecorder;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.chain.entry.Act;
@@ -17,13 +17,13 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** The entries of a step that a brand records for its partners. docs/trace/trade.md lists them. */
-record PartnerStepEntries(MovementDraft draft, Action action, EventRecorder.Event event) {
+record PartnerStepEntries(MovementDraft draft, StepAction action, EventRecorder.Event event) {
     List<PlannedEntry> of(SelectionBrandShare share) {
         if (share.unit().isEmpty()) {
             return ofItems(action, event, share, share.items());
         }
         String unit = share.unit().get();
-        ExpectedGoods.UnitState state = draft.goods.unit(unit).orElseThrow();
+        PendingGoodsState.UnitState state = draft.goods.unit(unit).orElseThrow();
         return state.isTopmost()
                 ? List.of(
                         entry(action, event, share, Optional.of(state.custody().custodian())))
@@ -32,20 +32,20 @@ record PartnerStepEntries(MovementDraft draft, Action action, EventRecorder.Even
 
     /** An entry has the items of one partner, so that a reported sale has one seller. */
     private List<PlannedEntry> ofItems(
-            Action done, EventRecorder.Event when, SelectionBrandShare share, List<BatchItems> items) {
+            StepAction done, EventRecorder.Event when, SelectionBrandShare share, List<BatchItems> items) {
         List<PlannedEntry> entries = new ArrayList<>();
-        StepRound.grouped(draft.goods.states(items), part -> draft.goods.bestKnownCustody(part.value()))
+        IndependentStepGroup.grouped(draft.goods.states(items), part -> draft.goods.bestKnownCustody(part.value()))
                 .forEach((custody, parts) -> share.with(
-                                ItemListJoiner.joined(parts.stream().map(ItemMap.Part::items)))
+                                ItemListJoiner.joined(parts.stream().map(ItemValueMap.Part::items)))
                         .forEach(some -> entries.add(entry(done, when, some, Optional.of(custody.custodian())))));
         return entries;
     }
 
     private List<PlannedEntry> offPallet(SelectionBrandShare share, String unit) {
-        boolean goesOn = action instanceof Action.Ship;
+        boolean goesOn = action instanceof StepAction.Ship;
         EventRecorder.Event back = goesOn ? withoutPlace(Act.RECEIVE, Optional.empty()) : event;
         List<PlannedEntry> entries =
-                new ArrayList<>(ofItems(new Action.Receive(true), back, share, draft.goods.contents(unit)));
+                new ArrayList<>(ofItems(new StepAction.Receive(true), back, share, draft.goods.contents(unit)));
         String repacked = repack(share, unit, entries);
         if (goesOn) {
             entries.add(entry(action, event, share.of(Goods.unit(repacked), share.count()), Optional.empty()));
@@ -65,7 +65,7 @@ record PartnerStepEntries(MovementDraft draft, Action action, EventRecorder.Even
         for (Packing.Contents contents : PlannedEntry.portions(draft.goods.itemsIn(unit), inner)) {
             Optional<String> label = draft.takeLabel(id);
             entries.add(new PlannedEntry(
-                    Action.Pack.into(id),
+                    StepAction.Pack.into(id),
                     withoutPlace(Act.PACK, label.map(number -> CanonicalJson.EMPTY.with("sscc", number))),
                     share.of(Goods.unit(id), share.count()),
                     Optional.of(contents),
@@ -82,7 +82,7 @@ record PartnerStepEntries(MovementDraft draft, Action action, EventRecorder.Even
     }
 
     private PlannedEntry entry(
-            Action done, EventRecorder.Event when, SelectionBrandShare share, Optional<String> from) {
+            StepAction done, EventRecorder.Event when, SelectionBrandShare share, Optional<String> from) {
         return new PlannedEntry(
                 done, when, share, Optional.empty(), Optional.empty(), Optional.empty(), from, action.act());
     }

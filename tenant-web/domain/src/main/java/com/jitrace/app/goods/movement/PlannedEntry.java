@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.expected.ExpectedGoods;
+import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.recording.EventRecorder;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.sync.document.StepDocument;
@@ -45,7 +45,7 @@ import java.util.stream.Stream;
  * @param record the act of the step, which a record may need entries of other acts for
  */
 record PlannedEntry(
-        Action action,
+        StepAction action,
         EventRecorder.Event event,
         SelectionBrandShare share,
         Optional<Packing.Contents> contents,
@@ -61,7 +61,7 @@ record PlannedEntry(
     private static final int UNITS_MAX = 500;
 
     PlannedEntry(
-            Action action,
+            StepAction action,
             EventRecorder.Event event,
             SelectionBrandShare share,
             Optional<Packing.Contents> contents,
@@ -81,7 +81,7 @@ record PlannedEntry(
         alike.forEach(one -> one.moved.forEach(share -> share.unit()
                 .ifPresent(unit -> lastOfUnit.merge(unit, one, (known, next) -> next.at > known.at ? next : known))));
         List<PlannedEntry> entries = new ArrayList<>();
-        for (List<PlannedStep> atOnce : StepRound.grouped(alike, one -> List.of(one.at, one.earlierDay, one.documents))
+        for (List<PlannedStep> atOnce : IndependentStepGroup.grouped(alike, one -> List.of(one.at, one.earlierDay, one.documents))
                 .values()) {
             PlannedStep first = atOnce.getFirst();
             List<SelectionBrandShare> shares = atOnce.stream()
@@ -149,26 +149,26 @@ record PlannedEntry(
     List<Statement> statements(Details details, Optional<LotRepository.Named> lot) {
         Goods goods = share.goods();
         return switch (action) {
-            case Action.Release release ->
+            case StepAction.Release release ->
                 lot.map(named -> named.releasing(goods, details))
                         .orElseGet(() -> List.of(new Release(goods, Optional.empty(), details)));
-            case Action.Pack pack -> List.of(new Pack(share.unit().orElseThrow(), contents.orElseThrow(), details));
-            case Action.Unpack unpack ->
+            case StepAction.Pack pack -> List.of(new Pack(share.unit().orElseThrow(), contents.orElseThrow(), details));
+            case StepAction.Unpack unpack ->
                 List.of(new Unpack(share.unit().orElseThrow(), contents.orElseThrow(), details));
-            case Action.Ship ship -> List.of(new Ship(goods, ship.to(), from, details));
-            case Action.Transfer transfer ->
+            case StepAction.Ship ship -> List.of(new Ship(goods, ship.to(), from, details));
+            case StepAction.Transfer transfer ->
                 List.of(new Ship(goods, share.party().id(), details), new Receive(goods, details));
-            case Action.Receive receive -> from.isEmpty() ? List.of(new Receive(goods, details)) : takenBack(details);
-            case Action.Sell sell ->
+            case StepAction.Receive receive -> from.isEmpty() ? List.of(new Receive(goods, details)) : takenBack(details);
+            case StepAction.Sell sell ->
                 from.isEmpty()
                         ? List.of(new Sell(goods, details))
                         : Stream.concat(takenBack(withoutPlace(details)).stream(), Stream.of(new Sell(goods, details)))
                                 .toList();
-            case Action.Supply supply -> List.of(new Sell(goods, details));
-            case Action.Cancel cancel -> List.of(new Cancel(goods, details));
-            case Action.Return back -> List.of(new Return(goods, details));
-            case Action.PackStep step -> List.of(new Observe(goods, BUSINESS_STEP_KIND, details));
-            case Action.Unpredictable other -> throw new IllegalStateException("no entry records " + other);
+            case StepAction.Supply supply -> List.of(new Sell(goods, details));
+            case StepAction.Cancel cancel -> List.of(new Cancel(goods, details));
+            case StepAction.Return back -> List.of(new Return(goods, details));
+            case StepAction.PackStep step -> List.of(new Observe(goods, BUSINESS_STEP_KIND, details));
+            case StepAction.Unpredictable other -> throw new IllegalStateException("no entry records " + other);
         };
     }
 
@@ -184,7 +184,7 @@ record PlannedEntry(
     }
 
     /** Changes the goods as the chain will. */
-    void applyTo(ExpectedGoods goods) {
+    void applyTo(PendingGoodsState goods) {
         String author = share.party().id();
         Details details = event.where()
                 .map(where -> Details.none().withPlace(Place.of(where.region())))

@@ -2,9 +2,9 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.geo.TimeZones;
-import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.movement.step.EventTime;
-import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /** One step while its list is checked. */
 final class PlannedStep {
 
-    final Step step;
+    final MovementStep step;
 
     /** The time of its entries. */
     final long at;
@@ -59,7 +59,7 @@ final class PlannedStep {
     boolean predictable = true;
     Map<OrganisationId, StepDocument> documents = Map.of();
 
-    PlannedStep(Step step, long now, List<SelectionBrandShare> namedItems, List<String> namedUnits) {
+    PlannedStep(MovementStep step, long now, List<SelectionBrandShare> namedItems, List<String> namedUnits) {
         this.step = step;
         long stated = Math.min(now, step.at().orElse(now));
         this.earlierDay = step.where()
@@ -70,7 +70,7 @@ final class PlannedStep {
         this.namedUnits = namedUnits;
     }
 
-    Action action() {
+    StepAction action() {
         return step.action();
     }
 
@@ -90,21 +90,21 @@ final class PlannedStep {
 
     /** The label of the lot that it releases. */
     Optional<String> lot() {
-        return action() instanceof Action.Release release ? release.lot() : Optional.empty();
+        return action() instanceof StepAction.Release release ? release.lot() : Optional.empty();
     }
 
     /** The name of the unit that it packs or unpacks. */
     Optional<String> targetName() {
         return switch (action()) {
-            case Action.Pack pack -> Optional.of(pack.unit());
-            case Action.Unpack unpack -> Optional.of(unpack.unit());
+            case StepAction.Pack pack -> Optional.of(pack.unit());
+            case StepAction.Unpack unpack -> Optional.of(unpack.unit());
             default -> Optional.empty();
         };
     }
 
     /** Whether all items of a unit stand for the unit. */
     boolean keepsUnits() {
-        return action() instanceof Action.Pack pack
+        return action() instanceof StepAction.Pack pack
                 ? pack.wholeCases()
                 : step.act() == Act.SHIP || step.act() == Act.RECEIVE;
     }
@@ -119,7 +119,7 @@ final class PlannedStep {
     }
 
     void refuse(MovementRefusal refusal) {
-        if (refusals.size() < MovementRuling.REFUSALS_MAX && !refusals.contains(refusal)) {
+        if (refusals.size() < MovementRuleResult.REFUSALS_MAX && !refusals.contains(refusal)) {
             refusals.add(refusal);
         }
     }

@@ -2,9 +2,9 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.custody.RefusedAttemptPublisher;
 import com.jitrace.app.goods.movement.command.MovementCommand;
-import com.jitrace.app.goods.movement.command.ReceiveGoods;
-import com.jitrace.app.goods.movement.command.SellGoods;
-import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.command.ReceiveGoodsCommand;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
+import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -26,10 +26,10 @@ class RefusedAttemptWatcher {
     }
 
     /** Checks a list, and notes its refused steps. */
-    CheckedSteps check(OrganisationId self, List<Step> steps) {
-        CheckedSteps checked = checker.check(self, steps);
+    ValidatedSteps check(OrganisationId self, List<MovementStep> steps) {
+        ValidatedSteps checked = checker.check(self, steps);
         for (Act act : List.of(Act.SELL, Act.RECEIVE)) {
-            List<CheckedSteps.RefusedStep> refused = checked.refused().stream()
+            List<ValidatedSteps.RefusedStep> refused = checked.refused().stream()
                     .filter(one -> one.step().act() == act
                             && !one.follows()
                             && !one.step().action().forPartner())
@@ -48,9 +48,9 @@ class RefusedAttemptWatcher {
     }
 
     void noteRefusal(OrganisationId self, MovementCommand command, List<MovementRefusal> refusals) {
-        if (command instanceof SellGoods sale) {
+        if (command instanceof SellGoodsCommand sale) {
             refusedAttemptPublisher.note(self, Act.SELL, sale.where().region(), refusals);
-        } else if (command instanceof ReceiveGoods receipt) {
+        } else if (command instanceof ReceiveGoodsCommand receipt) {
             refusedAttemptPublisher.note(
                     self, Act.RECEIVE, receipt.where().map(PlaceInput::region).orElse(""), refusals);
         }

@@ -1,15 +1,15 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.movement.command.SellGoods;
-import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
+import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.limit.group.GroupCommit;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.organisation.account.WorkOrigin;
+import com.jitrace.app.organisation.account.UserActionChannel;
 import com.jitrace.app.organisation.idempotency.IdempotentAnswer;
 import com.jitrace.app.organisation.idempotency.IdempotentAnswerRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -45,15 +45,15 @@ class SaleBatcher {
     private static final GroupCommit.Gathering GATHERING = new GroupCommit.Gathering(Duration.ofMillis(5), 8);
 
     /** All that rules and outbox learn about the user from the thread that works for the group. */
-    private record Key(OrganisationId organisation, Set<Role> roles, WorkOrigin origin) {}
+    private record Key(OrganisationId organisation, Set<Role> roles, UserActionChannel origin) {}
 
     private record Sale(
             SignedInUser who,
-            Step step,
+            MovementStep step,
             Optional<IdempotentAnswer<RecordingResult.Waiting>> keyed,
             Supplier<RecordingResult> work) {
-        Step inRow(int row) {
-            return new Step(row, step.action(), step.goods(), step.where(), step.at(), step.values());
+        MovementStep inRow(int row) {
+            return new MovementStep(row, step.action(), step.goods(), step.where(), step.at(), step.values());
         }
 
         /** A repeated request gets its first answer and not this result, and its refusal must not be reported to the brand. */
@@ -110,13 +110,13 @@ class SaleBatcher {
     /** @param alone checks and writes this sale without others */
     RecordingResult record(
             SignedInUser who,
-            SellGoods command,
+            SellGoodsCommand command,
             Map<String, String> values,
             Optional<IdempotentAnswer<RecordingResult.Waiting>> keyed,
             Supplier<RecordingResult> alone) {
-        Step named =
-                new Step(0, new Action.Sell(), command.goods(), Optional.of(command.where()), command.at(), values);
-        Optional<Step> step = isSmall(command.goods()) ? planner.atSiteOfItsBrand(who, named) : Optional.empty();
+        MovementStep named =
+                new MovementStep(0, new StepAction.Sell(), command.goods(), Optional.of(command.where()), command.at(), values);
+        Optional<MovementStep> step = isSmall(command.goods()) ? planner.atSiteOfItsBrand(who, named) : Optional.empty();
         Sale sale = new Sale(who, step.orElse(named), keyed, alone);
         // no other thread can write for a caller that adds to the transaction afterwards
         boolean shareable = keyed.map(one -> one.attempt().canBeShared()).orElseGet(() -> !databases.commitsLate());
@@ -151,7 +151,7 @@ class SaleBatcher {
     private Map<Integer, RecordingResult.Waiting> together(Key key, List<Sale> sales) {
         AtomicBoolean mayBeCommitted = new AtomicBoolean();
         try {
-            Map<Integer, CheckedSteps> accepted = checker.checkRequests(
+            Map<Integer, ValidatedSteps> accepted = checker.checkRequests(
                     key.organisation(),
                     IntStream.range(0, sales.size())
                             .mapToObj(row -> sales.get(row).inRow(row))

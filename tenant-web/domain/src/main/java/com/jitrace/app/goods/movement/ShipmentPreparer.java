@@ -2,9 +2,9 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.despatch.DespatchRecorder;
 import com.jitrace.app.goods.expected.ItemListJoiner;
-import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.movement.step.ManufacturerSupplies;
-import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.ManufacturerSupplyPort;
+import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
@@ -31,14 +31,14 @@ import java.util.Optional;
 class ShipmentPreparer {
     private final OrganisationDirectory organisationDirectory;
     private final SelectionResolver resolver;
-    private final ManufacturerSupplies supplies;
+    private final ManufacturerSupplyPort supplies;
     private final DespatchRecorder despatchRecorder;
 
     @Inject
     ShipmentPreparer(
             OrganisationDirectory organisationDirectory,
             SelectionResolver resolver,
-            ManufacturerSupplies supplies,
+            ManufacturerSupplyPort supplies,
             DespatchRecorder despatchRecorder) {
         this.despatchRecorder = despatchRecorder;
         this.organisationDirectory = organisationDirectory;
@@ -47,16 +47,16 @@ class ShipmentPreparer {
     }
 
     /** The same steps, with a supply in place of each shipment to another brand. */
-    List<Step> recognise(OrganisationId self, List<Step> steps) {
+    List<MovementStep> recognise(OrganisationId self, List<MovementStep> steps) {
         Map<String, Optional<Party>> byAddressee = new HashMap<>();
         return steps.stream()
-                .map(step -> step.action() instanceof Action.Ship ship && !ship.forPartner()
+                .map(step -> step.action() instanceof StepAction.Ship ship && !ship.forPartner()
                         ? byAddressee
                                 .computeIfAbsent(ship.to(), to -> asSupplierOf(self, to))
                                 .filter(party -> isOfOtherBrands(party, step.goods()))
-                                .map(party -> new Step(
+                                .map(party -> new MovementStep(
                                         step.row(),
-                                        new Action.Supply(party.id(), ship.advice()),
+                                        new StepAction.Supply(party.id(), ship.advice()),
                                         step.goods(),
                                         step.where(),
                                         step.at(),
@@ -82,14 +82,14 @@ class ShipmentPreparer {
                 && shares.stream().noneMatch(share -> share.party().id().equals(supplier.id()));
     }
 
-    void check(StepRound round) {
+    void check(IndependentStepGroup round) {
         List<PlannedStep> all = round.accepted().stream()
-                .filter(one -> one.action() instanceof Action.Supply)
+                .filter(one -> one.action() instanceof StepAction.Supply)
                 .toList();
-        for (List<PlannedStep> alike : StepRound.grouped(
+        for (List<PlannedStep> alike : IndependentStepGroup.grouped(
                         all, one -> List.of(one.action(), one.step.where(), one.products()))
                 .values()) {
-            Action.Supply supply = (Action.Supply) alike.getFirst().action();
+            StepAction.Supply supply = (StepAction.Supply) alike.getFirst().action();
             List<MovementRefusal> refusals = new ArrayList<>(DespatchRecorder.refusals(supply.advice()));
             refusals.addAll(alike.getFirst()
                     .step
@@ -105,7 +105,7 @@ class ShipmentPreparer {
     Map<String, DespatchRecorder.Receiver> addressees(List<PlannedEntry> entries) {
         Map<String, DespatchRecorder.Receiver> advised = new HashMap<>();
         for (PlannedEntry entry : entries) {
-            if (entry.action() instanceof Action.Ship ship && ship.advice().hasNumber()) {
+            if (entry.action() instanceof StepAction.Ship ship && ship.advice().hasNumber()) {
                 advised.computeIfAbsent(ship.to(), despatchRecorder::addressee);
             }
         }
@@ -116,7 +116,7 @@ class ShipmentPreparer {
             List<PlannedEntry> entries, RecordingResult.Waiting sent, Map<String, DespatchRecorder.Receiver> advised) {
         Map<Goods, DespatchRecorder.Addressed> advices = new LinkedHashMap<>();
         for (PlannedEntry entry : entries) {
-            if (entry.action() instanceof Action.Ship ship && ship.advice().hasNumber()) {
+            if (entry.action() instanceof StepAction.Ship ship && ship.advice().hasNumber()) {
                 advices.put(
                         entry.share().goods(),
                         new DespatchRecorder.Addressed(
@@ -129,12 +129,12 @@ class ShipmentPreparer {
 
     private void beginSupplies(List<PlannedEntry> entries, List<Long> rows) {
         List<PlannedEntry> all = entries.stream()
-                .filter(one -> one.action() instanceof Action.Supply)
+                .filter(one -> one.action() instanceof StepAction.Supply)
                 .toList();
-        StepRound.grouped(
+        IndependentStepGroup.grouped(
                         all,
                         one -> Map.entry(
-                                (Action.Supply) one.action(),
+                                (StepAction.Supply) one.action(),
                                 one.event().where().orElseThrow()))
                 .forEach((shipment, alike) -> supplies.begin(
                         shipment.getKey(),

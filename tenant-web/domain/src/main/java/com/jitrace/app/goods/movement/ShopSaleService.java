@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.custody.RefusedAttemptPublisher;
-import com.jitrace.app.goods.movement.command.ReturnGoods;
-import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.movement.command.ReturnGoodsCommand;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.LastPlaceService;
@@ -58,12 +58,12 @@ public class ShopSaleService {
     public RecordingResult sell(GoodsSelection.Codes goods, Optional<IdempotentAnswer<RecordingResult.Waiting>> keyed) {
         SignedInUser who = unitOfWork.user();
         return atShop(place -> {
-            SellGoods sale = new SellGoods(goods, place);
+            SellGoodsCommand sale = new SellGoodsCommand(goods, place);
             return saleBatcher.record(who, sale, Map.of(), keyed, () -> sellAlone(who, sale));
         });
     }
 
-    private RecordingResult sellAlone(SignedInUser who, SellGoods sale) {
+    private RecordingResult sellAlone(SignedInUser who, SellGoodsCommand sale) {
         MovementPlan plan = planner.plan(who, sale, Map.of());
         if (plan instanceof MovementPlan.Refused refused) {
             refusedAttemptPublisher.note(
@@ -74,7 +74,7 @@ public class ShopSaleService {
 
     public RecordingResult takeBack(GoodsSelection.Codes goods) {
         return atShop(place -> unitOfWork.inTransaction(
-                planner.plan(unitOfWork.user(), new ReturnGoods(goods, Optional.of(place)), Map.of())
+                planner.plan(unitOfWork.user(), new ReturnGoodsCommand(goods, Optional.of(place)), Map.of())
                         .writer()));
     }
 

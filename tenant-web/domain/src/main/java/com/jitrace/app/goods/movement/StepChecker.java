@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.custody.WholeUnitFinder;
-import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.MovementRefusal;
@@ -53,7 +53,7 @@ class StepChecker {
     }
 
     /** Writes nothing, and checks no roles. Call it outside transactions. */
-    CheckedSteps check(OrganisationId self, List<Step> steps) {
+    ValidatedSteps check(OrganisationId self, List<MovementStep> steps) {
         // to check one refused step twice costs less than a further query for each sale
         long height = steps.size() > 1 ? height(self) : -1;
         return checked(Optional.of(decideAll(resolver.read(self, steps)))
@@ -65,16 +65,16 @@ class StepChecker {
      * Checks sales of which each is a request of its own, and returns the accepted ones by their row. It returns none while the state of the goods
      * cannot be predicted, because that may be possible for each sale alone.
      */
-    Map<Integer, CheckedSteps> checkRequests(OrganisationId self, List<Step> sales) {
+    Map<Integer, ValidatedSteps> checkRequests(OrganisationId self, List<MovementStep> sales) {
         MovementDraft draft = resolver.read(self, sales);
         if (!draft.goods.isReliable()) {
             return Map.of();
         }
         draft.rowsAreRequests = true;
-        Map<Integer, CheckedSteps> accepted = new TreeMap<>();
+        Map<Integer, ValidatedSteps> accepted = new TreeMap<>();
         decideAll(draft).steps.stream()
                 .filter(PlannedStep::isAccepted)
-                .forEach(one -> accepted.put(one.step.row(), new CheckedSteps(draft, one)));
+                .forEach(one -> accepted.put(one.step.row(), new ValidatedSteps(draft, one)));
         return accepted;
     }
 
@@ -88,12 +88,12 @@ class StepChecker {
     }
 
     private MovementDraft decideAll(MovementDraft draft) {
-        StepRound round = new StepRound();
+        IndependentStepGroup round = new IndependentStepGroup();
         for (PlannedStep next : draft.steps) {
             if (!joins(draft, round, next)) {
                 List<PlannedEntry> entries = decide(draft, round);
                 draft.advance(round.accepted(), entries);
-                round = new StepRound();
+                round = new IndependentStepGroup();
                 resolver.locate(draft, next);
             }
             if (next.isAccepted()) {
@@ -104,7 +104,7 @@ class StepChecker {
         return draft;
     }
 
-    private boolean joins(MovementDraft draft, StepRound round, PlannedStep next) {
+    private boolean joins(MovementDraft draft, IndependentStepGroup round, PlannedStep next) {
         if (!round.mayTake(next, draft)) {
             return false;
         }
@@ -113,9 +113,9 @@ class StepChecker {
     }
 
     /** Returns the entries that it has added to the draft. */
-    private List<PlannedEntry> decide(MovementDraft draft, StepRound round) {
+    private List<PlannedEntry> decide(MovementDraft draft, IndependentStepGroup round) {
         List<PlannedStep> steps = round.accepted();
-        if (steps.isEmpty() || steps.getFirst().action() instanceof Action.Unpredictable) {
+        if (steps.isEmpty() || steps.getFirst().action() instanceof StepAction.Unpredictable) {
             return List.of();
         }
         stepRuleEvaluator.judge(draft, round, steps.getFirst().step.act());
@@ -132,16 +132,16 @@ class StepChecker {
     }
 
     /** Replaces the ids of units by the numbers on their labels, which users know. */
-    private CheckedSteps checked(MovementDraft draft) {
+    private ValidatedSteps checked(MovementDraft draft) {
         if (draft.openedUnits.isEmpty() && draft.steps.stream().allMatch(PlannedStep::isAccepted)) {
-            return new CheckedSteps(draft, List.of());
+            return new ValidatedSteps(draft, List.of());
         }
         return databases.readOnly(draft.self, () -> {
             Map<String, String> numbers = new HashMap<>(draft.labels);
             UnaryOperator<String> label = unit -> numbers.computeIfAbsent(
                     unit, id -> unitLabelRepository.sscc(id).orElse(id));
             draft.steps.forEach(one -> one.refusals.replaceAll(refusal -> labelled(refusal, label)));
-            return new CheckedSteps(draft, draft.openedUnits.stream().map(label).toList());
+            return new ValidatedSteps(draft, draft.openedUnits.stream().map(label).toList());
         });
     }
 

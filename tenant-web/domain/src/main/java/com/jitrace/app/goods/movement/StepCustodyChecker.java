@@ -42,7 +42,7 @@ class StepCustodyChecker {
     }
 
     /** Also finds what each step moves: items of similar steps that fill a unit move as that unit. */
-    void check(MovementDraft draft, StepRound round) {
+    void check(MovementDraft draft, IndependentStepGroup round) {
         Map<String, String> packers = new HashMap<>();
         for (List<PlannedStep> alike : round.alike()) {
             PlannedStep first = alike.getFirst();

@@ -2,9 +2,9 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.extension.EnabledPackCache;
 import com.jitrace.app.extension.PackField;
-import com.jitrace.app.goods.lot.ContractLotDelivery;
+import com.jitrace.app.goods.lot.ContractLotOpener;
 import com.jitrace.app.goods.media.MediaFileCopier;
-import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -22,22 +22,22 @@ import java.util.Set;
 /** Gives brands what checked steps refer to, before those are written: new lots and files. Call it outside transactions. */
 @ApplicationScoped
 class StepDataDeliverer {
-    private final ContractLotDelivery contractLotDelivery;
+    private final ContractLotOpener contractLotOpener;
     private final EnabledPackCache enabledPackCache;
     private final MediaFileCopier mediaFileCopier;
 
     @Inject
     StepDataDeliverer(
-            ContractLotDelivery contractLotDelivery,
+            ContractLotOpener contractLotOpener,
             EnabledPackCache enabledPackCache,
             MediaFileCopier mediaFileCopier) {
-        this.contractLotDelivery = contractLotDelivery;
+        this.contractLotOpener = contractLotOpener;
         this.enabledPackCache = enabledPackCache;
         this.mediaFileCopier = mediaFileCopier;
     }
 
     /** Present if a brand could not take a file. */
-    Optional<MovementRefusal> handOverFiles(CheckedSteps checked) {
+    Optional<MovementRefusal> handOverFiles(ValidatedSteps checked) {
         Map<OrganisationId, Set<String>> byBrand = new HashMap<>();
         for (PlannedEntry entry : checked.entries()) {
             OrganisationId brand = entry.share().party().tenant();
@@ -66,18 +66,18 @@ class StepDataDeliverer {
     }
 
     /** The ids of the lots that a contract manufacturer names, by {@link MovementDraft#lotKey}. */
-    Map<String, String> openLotsOfBrands(CheckedSteps checked) {
+    Map<String, String> openLotsOfBrands(ValidatedSteps checked) {
         Map<String, String> ids = new HashMap<>();
         Set<List<Object>> stated = new HashSet<>();
         for (PlannedEntry entry : checked.entries()) {
             SelectionBrandShare share = entry.share();
             if (!share.own()
-                    && entry.action() instanceof Action.Release release
+                    && entry.action() instanceof StepAction.Release release
                     && stated.add(List.of(share.products(), release))) {
                 release.lot()
                         .ifPresent(label -> ids.put(
                                 MovementDraft.lotKey(share.products(), label),
-                                contractLotDelivery.open(
+                                contractLotOpener.open(
                                         share.party().tenant(),
                                         share.products().iterator().next(),
                                         label,

@@ -21,7 +21,7 @@ public record StepInput(
         LotDates days,
         Map<String, String> values,
         ItemSet scanned,
-        EarlierSteps earlier) {
+        AcceptedItemSteps earlier) {
 
-    static final StepInput NONE = new StepInput("", "", LotDates.NONE, Map.of(), ItemSet.NONE, new EarlierSteps());
+    static final StepInput NONE = new StepInput("", "", LotDates.NONE, Map.of(), ItemSet.NONE, new AcceptedItemSteps());
 }

@@ -2,14 +2,14 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.custody.CustodyCheck;
 import com.jitrace.app.goods.custody.WholeUnitFinder;
-import com.jitrace.app.goods.expected.ExpectedGoods;
+import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.expected.ExpectedGoodsReader;
-import com.jitrace.app.goods.expected.ItemMap;
+import com.jitrace.app.goods.expected.ItemValueMap;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.movement.command.ShipGoods;
-import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.movement.step.EventTime;
-import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.ResolvedSelection;
@@ -71,13 +71,13 @@ class StepResolver {
         this.idGenerator = idGenerator;
     }
 
-    MovementDraft read(OrganisationId self, List<Step> steps) {
+    MovementDraft read(OrganisationId self, List<MovementStep> steps) {
         long now = clock.millis();
         List<PlannedStep> planned = shipmentPreparer.recognise(self, steps).stream()
                 .map(step -> named(self, step, now))
                 .toList();
         List<String> numbers = steps.stream()
-                .flatMap(step -> step.action() instanceof Action.Pack pack ? pack.label().stream() : Stream.empty())
+                .flatMap(step -> step.action() instanceof StepAction.Pack pack ? pack.label().stream() : Stream.empty())
                 .map(UnitNumber::value)
                 .toList();
         Set<String> names = new HashSet<>(numbers);
@@ -91,7 +91,7 @@ class StepResolver {
                 .anyMatch(one -> !one.namedItems.isEmpty() && (one.keepsUnits() || one.reportsOpenedUnits()));
         return databases.readOnly(self, () -> {
             Map<String, String> units = unitLabelRepository.units(names);
-            ExpectedGoods goods = reader.read(new ExpectedGoodsReader.Wanted(items, units.values(), neighbours));
+            PendingGoodsState goods = reader.read(new ExpectedGoodsReader.Wanted(items, units.values(), neighbours));
             return new MovementDraft(
                     self,
                     planned,
@@ -102,7 +102,7 @@ class StepResolver {
         });
     }
 
-    private PlannedStep named(OrganisationId self, Step step, long now) {
+    private PlannedStep named(OrganisationId self, MovementStep step, long now) {
         GoodsSelection goods = resolver.translated(self, step.goods());
         ResolvedSelection items = misformed(step, now)
                 .map(refusal -> new ResolvedSelection(List.of(), List.of(refusal)))
@@ -115,19 +115,19 @@ class StepResolver {
         return planned;
     }
 
-    private static Optional<MovementRefusal> misformed(Step step, long now) {
+    private static Optional<MovementRefusal> misformed(MovementStep step, long now) {
         long at = step.at().orElse(now);
         if (at > now + AHEAD_MILLIS_MAX || !EventTime.fits(Math.min(at, now), now, step.isReportedSale())) {
             return Optional.of(
                     new MovementRefusal("at", step.isReportedSale() ? "capture.reported-time" : "capture.time-window"));
         }
         return switch (step.action()) {
-            case Action.Ship ship
+            case StepAction.Ship ship
             when !PARTY.matcher(ship.to()).matches() ->
                 Optional.of(new MovementRefusal("", "capture.unknown-addressee"));
-            case Action.PackStep business
+            case StepAction.PackStep business
             when business.name().isEmpty() -> Optional.of(new MovementRefusal("", "packs.no-step"));
-            case Action.Release release ->
+            case StepAction.Release release ->
                 release.lot()
                         .filter(lot -> !LotRepository.isLabel(lot))
                         .map(lot -> new MovementRefusal(lot, "capture.lot-form"));
@@ -165,8 +165,8 @@ class StepResolver {
     }
 
     private static void open(MovementDraft draft, PlannedStep one) {
-        if (one.action() instanceof Action.Ship ship
-                && ship.partialCase() == ShipGoods.PartialCase.WHOLE
+        if (one.action() instanceof StepAction.Ship ship
+                && ship.partialCase() == ShipGoodsCommand.PartialCase.WHOLE
                 && holds(draft, one.namedItems)) {
             WholeUnitFinder whole = new WholeUnitFinder(draft.goods, Act.SHIP, one.goods);
             whole.keepAllClosed();
@@ -182,7 +182,7 @@ class StepResolver {
                     .toList());
             one.contents = List.of();
         }
-        for (ItemMap.Part<EarlierSteps.History> part : draft.earlier.of(one.items())) {
+        for (ItemValueMap.Part<AcceptedItemSteps.History> part : draft.earlier.of(one.items())) {
             one.follows |= !part.value().steps().isEmpty();
             one.predictable &= part.value().predictable();
         }
@@ -197,10 +197,10 @@ class StepResolver {
 
     private void findTarget(MovementDraft draft, PlannedStep one, String name) {
         boolean exists = draft.unitId(name).flatMap(draft.goods::unit).isPresent();
-        Action.Pack.Target wanted = one.action() instanceof Action.Pack pack ? pack.target() : Action.Pack.Target.KNOWN;
-        if (!exists && wanted != Action.Pack.Target.NEW) {
+        StepAction.Pack.Target wanted = one.action() instanceof StepAction.Pack pack ? pack.target() : StepAction.Pack.Target.KNOWN;
+        if (!exists && wanted != StepAction.Pack.Target.NEW) {
             Optional<String> number = UnitLabelRepository.numberIn(name);
-            if (wanted == Action.Pack.Target.KNOWN || number.isEmpty()) {
+            if (wanted == StepAction.Pack.Target.KNOWN || number.isEmpty()) {
                 one.refuseTarget(new MovementRefusal(
                         name, number.isEmpty() && Sscc.isMeant(name) ? "capture.sscc-check" : "capture.unknown-unit"));
                 return;
@@ -209,7 +209,7 @@ class StepResolver {
             draft.createUnit(name, draft.unitId(name).orElseGet(idGenerator::next), number.get());
         }
         one.target = draft.unitId(name).orElseThrow();
-        if (one.action() instanceof Action.Pack pack) {
+        if (one.action() instanceof StepAction.Pack pack) {
             pack.label().ifPresent(label -> draft.labels.put(one.target, label.value()));
         }
     }

@@ -28,7 +28,7 @@ class StepRuleEvaluator {
         this.actionValidator = actionValidator;
     }
 
-    void judge(MovementDraft draft, StepRound round, Act act) {
+    void judge(MovementDraft draft, IndependentStepGroup round, Act act) {
         int checkedTogether = 0;
         for (MovementRule.Stage stage : MovementRule.Stage.values()) {
             boolean needsState = stage == MovementRule.Stage.CUSTODY || stage == MovementRule.Stage.PACKS;
@@ -42,7 +42,7 @@ class StepRuleEvaluator {
                 boolean singly = draft.rowsAreRequests
                         && stage == MovementRule.Stage.PACKS
                         && asked.stream().anyMatch(rule -> rule.seesEachRequestAlone(brands(open)));
-                StepRound.grouped(
+                IndependentStepGroup.grouped(
                                 open.stream()
                                         .filter(one -> one.predictable || !needsState)
                                         .toList(),
@@ -67,19 +67,19 @@ class StepRuleEvaluator {
                 .collect(Collectors.toSet());
     }
 
-    private static MovementRuling ask(
+    private static MovementRuleResult ask(
             MovementDraft draft, List<MovementRule> asked, MovementRuleInput question, List<PlannedStep> steps) {
         return question.about(steps, draft.earlier).stream()
                 .flatMap(movement -> asked.stream().map(rule -> rule.judge(draft.self, movement)))
-                .reduce(MovementRuling.of(List.of()), MovementRuling::and);
+                .reduce(MovementRuleResult.of(List.of()), MovementRuleResult::and);
     }
 
     /** Asks again without the refused steps, because a rule may stop at its first kind of refusal. */
     private static void decide(
-            StepRound round, List<PlannedStep> steps, Function<List<PlannedStep>, MovementRuling> ask) {
+            IndependentStepGroup round, List<PlannedStep> steps, Function<List<PlannedStep>, MovementRuleResult> ask) {
         List<PlannedStep> open = steps;
         while (!open.isEmpty()) {
-            MovementRuling ruling = ask.apply(open);
+            MovementRuleResult ruling = ask.apply(open);
             if (ruling.refusals().isEmpty()) {
                 keep(round, open, ruling);
                 return;
@@ -99,7 +99,7 @@ class StepRuleEvaluator {
         }
     }
 
-    private static void keep(StepRound round, List<PlannedStep> steps, MovementRuling ruling) {
+    private static void keep(IndependentStepGroup round, List<PlannedStep> steps, MovementRuleResult ruling) {
         if (!ruling.documents().isEmpty()) {
             steps.forEach(one -> one.documents = ruling.documents());
         }
@@ -108,7 +108,7 @@ class StepRuleEvaluator {
                         round.forEachWith(remark.goods(), (one, items) -> one.findings.add(remark.finding())));
     }
 
-    private static void refuseByItems(StepRound round, MovementRuling ruling, Set<PlannedStep> refused) {
+    private static void refuseByItems(IndependentStepGroup round, MovementRuleResult ruling, Set<PlannedStep> refused) {
         for (MovementRefusal refusal : ruling.refusals()) {
             refusal.blocked()
                     .ifPresent(blocked -> round.forEachWith(blocked.goods(), (one, items) -> {
@@ -120,9 +120,9 @@ class StepRuleEvaluator {
 
     /** A refusal that names no items, like a missing authorisation, may concern only some of the products. */
     private static void refuseByProducts(
-            List<PlannedStep> steps, Function<List<PlannedStep>, MovementRuling> ask, Set<PlannedStep> refused) {
+            List<PlannedStep> steps, Function<List<PlannedStep>, MovementRuleResult> ask, Set<PlannedStep> refused) {
         Collection<List<PlannedStep>> byProducts =
-                StepRound.grouped(steps, PlannedStep::products).values();
+                IndependentStepGroup.grouped(steps, PlannedStep::products).values();
         if (byProducts.size() == 1) {
             return;
         }

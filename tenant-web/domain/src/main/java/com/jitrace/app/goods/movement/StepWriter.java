@@ -3,11 +3,11 @@ package com.jitrace.app.goods.movement;
 import com.jitrace.app.goods.despatch.DespatchRecorder;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.EventRecorder;
-import com.jitrace.app.goods.recording.GatedParts;
+import com.jitrace.app.goods.recording.GateOnlyProducts;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -49,10 +49,10 @@ class StepWriter {
     }
 
     /** The work for one transaction of the user's organisation. Call this outside transactions. */
-    Supplier<RecordingResult> of(SignedInUser who, CheckedSteps checked) {
+    Supplier<RecordingResult> of(SignedInUser who, ValidatedSteps checked) {
         if (!who.organisation().equals(checked.organisation())) {
             throw new IllegalArgumentException("the steps were checked for another organisation");
-        } else if (checked.accepted().stream().anyMatch(step -> step.action() instanceof Action.Unpredictable)) {
+        } else if (checked.accepted().stream().anyMatch(step -> step.action() instanceof StepAction.Unpredictable)) {
             throw new IllegalArgumentException("a list with unpredictable steps can only be checked");
         }
         Map<String, DespatchRecorder.Receiver> advised = shipmentPreparer.addressees(checked.entries());
@@ -69,8 +69,8 @@ class StepWriter {
      * over.
      */
     Supplier<Map<Integer, RecordingResult.Waiting>> ofSales(
-            Map<Integer, CheckedSteps> byRow, IntFunction<SignedInUser> user) {
-        List<Map.Entry<Integer, CheckedSteps>> sales = byRow.entrySet().stream()
+            Map<Integer, ValidatedSteps> byRow, IntFunction<SignedInUser> user) {
+        List<Map.Entry<Integer, ValidatedSteps>> sales = byRow.entrySet().stream()
                 .filter(sale -> stepDataDeliverer.handOverFiles(sale.getValue()).isEmpty())
                 .toList();
         return () -> {
@@ -90,17 +90,17 @@ class StepWriter {
 
     private RecordingResult write(
             SignedInUser who,
-            CheckedSteps checked,
+            ValidatedSteps checked,
             Map<String, DespatchRecorder.Receiver> advised,
             Map<String, String> lotIds) {
         List<SelectionBrandShare> received = checked.entries().stream()
-                .filter(entry -> entry.action() instanceof Action.Receive
+                .filter(entry -> entry.action() instanceof StepAction.Receive
                         && !entry.action().forPartner())
                 .map(PlannedEntry::share)
                 .toList();
         // a gate may have been opened since the check
         if (!received.isEmpty() && eventRecorder.isForGate(Act.RECEIVE, received)) {
-            return new RecordingResult.NotRecorded(List.of(new MovementRefusal("", GatedParts.ONLY_AT_GATE)));
+            return new RecordingResult.NotRecorded(List.of(new MovementRefusal("", GateOnlyProducts.ONLY_AT_GATE)));
         }
         Map<String, String> numbers = new HashMap<>();
         checked.entries()
@@ -161,7 +161,7 @@ class StepWriter {
     }
 
     private Optional<LotRepository.Named> lot(PlannedEntry entry, Map<String, String> lotIds) {
-        if (!(entry.action() instanceof Action.Release(Optional<String> label, LotDates days)) || label.isEmpty()) {
+        if (!(entry.action() instanceof StepAction.Release(Optional<String> label, LotDates days)) || label.isEmpty()) {
             return Optional.empty();
         }
         Set<String> product = entry.share().products();

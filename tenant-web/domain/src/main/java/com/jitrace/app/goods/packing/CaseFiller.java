@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.packing;
 
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.FillCases;
+import com.jitrace.app.goods.movement.command.FillCasesCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -23,7 +23,7 @@ public class CaseFiller {
     /** Packs all cases or none. */
     public CasePackingService.Outcome fill(CasePackingService.Line line, Optional<PlaceInput> where) {
         return switch (movementService.record(
-                new FillCases(line.items(), line.each(), line.pallet(), ssccService::nextOf, where))) {
+                new FillCasesCommand(line.items(), line.each(), line.pallet(), ssccService::nextOf, where))) {
             case RecordingResult.Waiting waiting ->
                 new CasePackingService.Packed(
                         waiting.items(),

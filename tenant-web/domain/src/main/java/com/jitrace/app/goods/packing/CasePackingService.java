@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.packing;
 
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.ReleaseGoods;
+import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
 import com.jitrace.app.goods.outcome.MovementBlockReason;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
@@ -64,8 +64,8 @@ public class CasePackingService {
             return new Stopped(List.of(new MovementRefusal("", "cases.size")));
         }
         RecordingResult released = line.lot().isBlank()
-                ? movementService.record(new ReleaseGoods(line.items(), where))
-                : movementService.record(new ReleaseGoods(line.items(), line.lot(), where));
+                ? movementService.record(new ReleaseGoodsCommand(line.items(), where))
+                : movementService.record(new ReleaseGoodsCommand(line.items(), line.lot(), where));
         if (released instanceof RecordingResult.NotRecorded not) {
             if (!isReleased(not)) {
                 return new Stopped(not.refusals());

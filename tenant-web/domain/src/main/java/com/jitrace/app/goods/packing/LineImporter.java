@@ -24,7 +24,7 @@ import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.SaveResult;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -79,12 +79,12 @@ public class LineImporter implements Importer {
     }
 
     @Override
-    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
+    public ImportTable read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
         return ImportTableLimits.of(ROWS_MAX, PackingLineFile.FIELDS).read(bytes);
     }
 
     @Override
-    public List<ImportField> fields(Table table, ImportOptions options) {
+    public List<ImportField> fields(ImportTable table, ImportOptions options) {
         return PackingLineFile.FIELDS;
     }
 
@@ -182,7 +182,7 @@ public class LineImporter implements Importer {
 
     /** Each stored row is its line, followed by the cells; only the lot can have commas. */
     @Override
-    public Table adopt(CanonicalJson parameters) {
+    public ImportTable adopt(CanonicalJson parameters) {
         List<String> header =
                 List.of(PackingLineFile.CODE, PackingLineFile.CASE, PackingLineFile.PALLET, ReleaseColumns.LOT);
         List<List<String>> rows = packingFileRepository.content(parameters.text("file")).stream()
@@ -190,7 +190,7 @@ public class LineImporter implements Importer {
                 .map(row -> List.of(row.split(",", header.size() + 1)))
                 .toList();
         packingFileRepository.delete(parameters.text("file"));
-        return new Table(
+        return new ImportTable(
                 header,
                 rows.stream().map(row -> row.subList(1, row.size())).toList(),
                 rows.stream().map(row -> Integer.valueOf(row.getFirst())).toList(),

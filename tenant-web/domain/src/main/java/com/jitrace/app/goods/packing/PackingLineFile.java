@@ -5,7 +5,7 @@ import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.fileimport.ReleaseColumns;
 import com.jitrace.app.goods.fileimport.StatedGoodsValidator;
 import com.jitrace.app.goods.lot.LotDateColumns;
-import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
@@ -147,7 +147,7 @@ final class PackingLineFile {
         Optional<UnitNumber> inCase = number(row, CASE);
         Optional<UnitNumber> pallet =
                 number(row, PALLET).or(() -> inCase.map(rowsOfCases::get).flatMap(ofCase -> number(ofCase, CASE)));
-        Action.Release release = releases.read(row, label, check::fault);
+        StepAction.Release release = releases.read(row, label, check::fault);
         if (code.isEmpty()) {
             check.fault(row.fault(
                             CODE,

@@ -2,9 +2,9 @@ package com.jitrace.app.goods.packing;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.movement.CheckedSteps;
-import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.ValidatedSteps;
+import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.unit.UnitNumber;
@@ -25,12 +25,12 @@ import java.util.stream.Stream;
 record PackingLineSteps(List<PackedItem> items, Map<Code, IssuedItem> own, Optional<PlaceInput> where) {
 
     /** Each refused step of the result is about one row. */
-    CheckedSteps check(Function<List<Step>, CheckedSteps> rules) {
-        List<Step> steps = coarse();
+    ValidatedSteps check(Function<List<MovementStep>, ValidatedSteps> rules) {
+        List<MovementStep> steps = coarse();
         while (true) {
-            CheckedSteps checked = rules.apply(steps);
-            Set<Step> refused = checked.refused().stream()
-                    .map(CheckedSteps.RefusedStep::step)
+            ValidatedSteps checked = rules.apply(steps);
+            Set<MovementStep> refused = checked.refused().stream()
+                    .map(ValidatedSteps.RefusedStep::step)
                     .filter(step -> itemsOf(step).size() > 1)
                     .collect(Collectors.toSet());
             if (refused.isEmpty()) {
@@ -45,7 +45,7 @@ record PackingLineSteps(List<PackedItem> items, Map<Code, IssuedItem> own, Optio
                     .flatMap(step -> !refused.contains(step)
                             ? Stream.of(step)
                             : itemsOf(step).stream()
-                                    .map(item -> new Step(
+                                    .map(item -> new MovementStep(
                                             Objects.requireNonNull(lines.get(item.code())),
                                             step.action(),
                                             GoodsSelection.Found.of(item),
@@ -54,13 +54,13 @@ record PackingLineSteps(List<PackedItem> items, Map<Code, IssuedItem> own, Optio
         }
     }
 
-    private List<Step> coarse() {
-        List<Step> steps = new ArrayList<>();
+    private List<MovementStep> coarse() {
+        List<MovementStep> steps = new ArrayList<>();
         grouped(item -> List.of(issued(item).productId(), item.release()))
                 .forEach(lot -> steps.add(step(lot.getFirst().release(), lot)));
         Collection<List<PackedItem>> cases = grouped(PackedItem::inCase);
         cases.forEach(inCase ->
-                steps.add(step(Action.Pack.into(inCase.getFirst().inCase().value()), inCase)));
+                steps.add(step(StepAction.Pack.into(inCase.getFirst().inCase().value()), inCase)));
         cases.stream()
                 .map(List::getFirst)
                 .forEach(first -> first.pallet()
@@ -68,8 +68,8 @@ record PackingLineSteps(List<PackedItem> items, Map<Code, IssuedItem> own, Optio
         return steps;
     }
 
-    static Step onPallet(int row, UnitNumber inCase, UnitNumber pallet, Optional<PlaceInput> where) {
-        return new Step(row, Action.Pack.into(pallet.value()), GoodsSelection.Found.ofUnit(inCase.value()), where);
+    static MovementStep onPallet(int row, UnitNumber inCase, UnitNumber pallet, Optional<PlaceInput> where) {
+        return new MovementStep(row, StepAction.Pack.into(pallet.value()), GoodsSelection.Found.ofUnit(inCase.value()), where);
     }
 
     private Collection<List<PackedItem>> grouped(Function<PackedItem, Object> key) {
@@ -78,8 +78,8 @@ record PackingLineSteps(List<PackedItem> items, Map<Code, IssuedItem> own, Optio
                 .values();
     }
 
-    private Step step(Action action, List<PackedItem> some) {
-        return new Step(
+    private MovementStep step(StepAction action, List<PackedItem> some) {
+        return new MovementStep(
                 some.getFirst().line(),
                 action,
                 new GoodsSelection.Found(some.stream().map(this::issued).toList(), List.of()),
@@ -90,7 +90,7 @@ record PackingLineSteps(List<PackedItem> items, Map<Code, IssuedItem> own, Optio
         return Objects.requireNonNull(own.get(item.code()));
     }
 
-    private static List<IssuedItem> itemsOf(Step step) {
+    private static List<IssuedItem> itemsOf(MovementStep step) {
         return ((GoodsSelection.Found) step.goods()).items();
     }
 }

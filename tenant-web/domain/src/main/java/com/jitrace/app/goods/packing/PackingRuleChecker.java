@@ -3,10 +3,10 @@ package com.jitrace.app.goods.packing;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.movement.CheckedSteps;
+import com.jitrace.app.goods.movement.ValidatedSteps;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.MovementBlockReason;
@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 class PackingRuleChecker {
 
     /** @param refusals by the line of their goods; the steps can be recorded if there is none */
-    record Plan(CheckedSteps steps, Map<Integer, MovementRefusal> refusals) {}
+    record Plan(ValidatedSteps steps, Map<Integer, MovementRefusal> refusals) {}
 
     private final UnitOfWork unitOfWork;
     private final VisibleCodeReader visibleCodeReader;
@@ -107,7 +107,7 @@ class PackingRuleChecker {
         List<PackedItem> open = items.stream()
                 .filter(item -> !refusals.containsKey(item.line()))
                 .toList();
-        CheckedSteps checked = new PackingLineSteps(open, own, where).check(movementService::check);
+        ValidatedSteps checked = new PackingLineSteps(open, own, where).check(movementService::check);
         Map<Integer, MovementRefusal> ofRules = refusals(checked);
         open.forEach(item -> Optional.ofNullable(ofRules.get(item.line()))
                 .ifPresent(refusal -> refusals.put(item.line(), aboutOne(refusal, item.code()))));
@@ -116,19 +116,19 @@ class PackingRuleChecker {
 
     /** Recorded cases onto a pallet; a case's line is its place in the list, from 1. */
     Plan ofCases(List<UnitNumber> cases, UnitNumber pallet, Optional<PlaceInput> where) {
-        CheckedSteps packing = movementService.check(IntStream.range(0, cases.size())
+        ValidatedSteps packing = movementService.check(IntStream.range(0, cases.size())
                 .mapToObj(at -> PackingLineSteps.onPallet(at + 1, cases.get(at), pallet, where))
                 .toList());
         return new Plan(packing, new TreeMap<>(refusals(packing)));
     }
 
     /** Why one item cannot be packed, before its case has a number. A station releases only with its own lot. */
-    Optional<MovementRefusal> ofItem(IssuedItem item, Action.Release release, String lot, Optional<PlaceInput> where) {
+    Optional<MovementRefusal> ofItem(IssuedItem item, StepAction.Release release, String lot, Optional<PlaceInput> where) {
 
         GoodsSelection one = GoodsSelection.Found.of(item);
-        Action anyCase = new Action.Pack(unitOfWork.newId(), Action.Pack.Target.NEW, Optional.empty(), false);
-        CheckedSteps checked =
-                movementService.check(List.of(new Step(1, release, one, where), new Step(1, anyCase, one, where)));
+        StepAction anyCase = new StepAction.Pack(unitOfWork.newId(), StepAction.Pack.Target.NEW, Optional.empty(), false);
+        ValidatedSteps checked =
+                movementService.check(List.of(new MovementStep(1, release, one, where), new MovementStep(1, anyCase, one, where)));
         List<MovementRefusal> refusals = new ArrayList<>(refusals(checked).values());
         if (checked.refused().isEmpty() && lot.isEmpty()) {
             release.lot()
@@ -143,18 +143,18 @@ class PackingRuleChecker {
     }
 
     /** An item that is released already is only packed, unless the line names a lot that the record does not have for it. */
-    private Map<Integer, MovementRefusal> refusals(CheckedSteps checked) {
-        Map<Boolean, List<CheckedSteps.RefusedStep>> released = checked.refused().stream()
+    private Map<Integer, MovementRefusal> refusals(ValidatedSteps checked) {
+        Map<Boolean, List<ValidatedSteps.RefusedStep>> released = checked.refused().stream()
                 .collect(Collectors.partitioningBy(
                         one -> one.refusal().code().equals(MovementBlockReason.RELEASED.code())));
         Map<Integer, MovementRefusal> refusals = new HashMap<>();
         released.getOrDefault(false, List.of())
                 .forEach(one -> refusals.putIfAbsent(one.step().row(), one.refusal()));
         Map<List<String>, BitSet> itemsOfLots = new HashMap<>();
-        for (CheckedSteps.RefusedStep one : released.getOrDefault(true, List.of())) {
+        for (ValidatedSteps.RefusedStep one : released.getOrDefault(true, List.of())) {
             IssuedItem item =
                     ((GoodsSelection.Found) one.step().goods()).items().getFirst();
-            ((Action.Release) one.step().action())
+            ((StepAction.Release) one.step().action())
                     .lot()
                     .filter(lot -> !itemsOfLots
                             .computeIfAbsent(List.of(item.ref(), lot), key -> inLot(item, lot))

@@ -5,10 +5,10 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.movement.CheckedSteps;
+import com.jitrace.app.goods.movement.ValidatedSteps;
 import com.jitrace.app.goods.movement.MovementRoles;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.movement.step.LabelLotDateReader;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.unit.Sscc;
@@ -165,7 +165,7 @@ public class ScanPackingService {
             return refused("line.other-product");
         }
         List<MovementRefusal> ofLabel = new ArrayList<>();
-        Action.Release release = LabelLotDateReader.of(station.release(), ScannedLabelText.of(text), ofLabel::add);
+        StepAction.Release release = LabelLotDateReader.of(station.release(), ScannedLabelText.of(text), ofLabel::add);
         // without a lot, a case can mix released items of several lots
         PackingStation next = station.withItems(codes).withDays(setup.lot().isEmpty() ? LotDates.NONE : release.days());
         return ofLabel.stream()
@@ -210,7 +210,7 @@ public class ScanPackingService {
     }
 
     /** Stores the next state together with its records, and then numbers a unit that has become full. */
-    private List<MovementRefusal> advance(PackingStation from, PackingStation to, List<CheckedSteps> lists) {
+    private List<MovementRefusal> advance(PackingStation from, PackingStation to, List<ValidatedSteps> lists) {
         List<MovementRefusal> refusals = movementService.recordAll(lists, () -> {
             if (!packingStationRepository.lock(unitOfWork.user().accountId()).equals(Optional.of(from))) {
                 return Optional.of(new MovementRefusal("", "line.two-scanners"));

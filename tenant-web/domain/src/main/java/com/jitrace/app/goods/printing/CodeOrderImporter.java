@@ -3,7 +3,7 @@ package com.jitrace.app.goods.printing;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.code.CodeOrderService;
-import com.jitrace.app.goods.label.LabelProof;
+import com.jitrace.app.goods.label.LabelPrintCheck;
 import com.jitrace.app.goods.label.LabelProofService;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -20,7 +20,7 @@ import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.MappedTable.FieldRow;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.LocalisableMessage;
@@ -58,7 +58,7 @@ public class CodeOrderImporter implements Importer {
     private final ProductCatalogue productCatalogue;
     private final LabelProofService labelProofService;
     private final CodeOrderService codeOrderService;
-    private final JointCodeOrderService jointCodeOrderService;
+    private final MultiProductCodeOrderService multiProductCodeOrderService;
 
     @Inject
     CodeOrderImporter(
@@ -66,12 +66,12 @@ public class CodeOrderImporter implements Importer {
             ProductCatalogue productCatalogue,
             LabelProofService labelProofService,
             CodeOrderService codeOrderService,
-            JointCodeOrderService jointCodeOrderService) {
+            MultiProductCodeOrderService multiProductCodeOrderService) {
         this.user = user;
         this.productCatalogue = productCatalogue;
         this.labelProofService = labelProofService;
         this.codeOrderService = codeOrderService;
-        this.jointCodeOrderService = jointCodeOrderService;
+        this.multiProductCodeOrderService = multiProductCodeOrderService;
     }
 
     /** @param format of the labels, or "" for codes alone; the others are as in a {@link PrintRequest} */
@@ -97,13 +97,13 @@ public class CodeOrderImporter implements Importer {
     }
 
     @Override
-    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
+    public ImportTable read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
         return ImportTableLimits.of(ROWS_MAX, FIELDS).read(bytes);
     }
 
     /** A lot is printed on labels; codes alone have none. */
     @Override
-    public List<ImportField> fields(Table table, ImportOptions options) {
+    public List<ImportField> fields(ImportTable table, ImportOptions options) {
         return FIELDS.stream()
                 .filter(field ->
                         !field.id().equals(LOT) || !options.text("format").isEmpty())
@@ -113,17 +113,17 @@ public class CodeOrderImporter implements Importer {
     @Override
     public Writer check(ImportFileCheck check) throws UnreadableTableException {
         ImportOptions options = check.options();
-        Optional<JointCodeOrderService.LabelChoice> labels =
+        Optional<MultiProductCodeOrderService.LabelChoice> labels =
                 options.text("format").isEmpty()
                         ? Optional.empty()
-                        : Optional.of(jointCodeOrderService.choose(
+                        : Optional.of(multiProductCodeOrderService.choose(
                                 options.text("format"), options.text("design"), options.text("printer")));
         check.askAbout(ColumnHeader.LOT, ColumnHeader.EXPIRES, ColumnHeader.SERIAL);
-        List<JointCodeOrderService.OrderLine> lines = check.wholeRows().stream()
+        List<MultiProductCodeOrderService.OrderLine> lines = check.wholeRows().stream()
                 .flatMap(row -> line(row, labels, check).stream())
                 .toList();
         long count =
-                lines.stream().mapToLong(JointCodeOrderService.OrderLine::count).sum();
+                lines.stream().mapToLong(MultiProductCodeOrderService.OrderLine::count).sum();
         long left = codeOrderService.left();
         if (count > left) {
             check.fault(FieldFault.of(QUANTITY, "order.licence", left));
@@ -133,11 +133,11 @@ public class CodeOrderImporter implements Importer {
         check.note(LocalisableMessage.of("print.order-sum", count, left));
         labels.ifPresent(choice ->
                 check.note(LocalisableMessage.of("print.order-labels", choice.printerName(), choice.format())));
-        return run -> jointCodeOrderService.order(lines, labels, run);
+        return run -> multiProductCodeOrderService.order(lines, labels, run);
     }
 
-    private Optional<JointCodeOrderService.OrderLine> line(
-            FieldRow row, Optional<JointCodeOrderService.LabelChoice> labels, ImportFileCheck check) {
+    private Optional<MultiProductCodeOrderService.OrderLine> line(
+            FieldRow row, Optional<MultiProductCodeOrderService.LabelChoice> labels, ImportFileCheck check) {
         int count = row.text(QUANTITY).isEmpty()
                 ? 0
                 : NumberParser.count(row.text(QUANTITY)).orElse(-1);
@@ -162,7 +162,7 @@ public class CodeOrderImporter implements Importer {
                             () -> ImportRowChange.of(product.name())
                                     .with(QUANTITY, String.valueOf(count))
                                     .with(LOT, lot));
-                    return new JointCodeOrderService.OrderLine(row.line(), product, count, lot, preview);
+                    return new MultiProductCodeOrderService.OrderLine(row.line(), product, count, lot, preview);
                 })
                 .filter(line -> !check.hasFault(line.line()));
     }
@@ -181,11 +181,11 @@ public class CodeOrderImporter implements Importer {
     }
 
     /** "" if it cannot be printed. */
-    private static String preview(LabelProof proof, FieldRow row, ImportFileCheck check) {
+    private static String preview(LabelPrintCheck proof, FieldRow row, ImportFileCheck check) {
         proof.warnings().forEach(check::note);
         return switch (proof) {
-            case LabelProof.Printable fits -> fits.svg();
-            case LabelProof.Unprintable not -> {
+            case LabelPrintCheck.Printable fits -> fits.svg();
+            case LabelPrintCheck.Unprintable not -> {
                 not.faults().forEach(fault -> check.fault(fault.inLine(row.line())));
                 yield "";
             }

@@ -6,7 +6,7 @@ import com.jitrace.app.goods.code.CodeRevealService.CodePurpose;
 import com.jitrace.app.goods.code.CodeRevealService.RevealedCodes;
 import com.jitrace.app.goods.label.LabelArchive;
 import com.jitrace.app.goods.label.LabelItemData;
-import com.jitrace.app.goods.label.LabelProof;
+import com.jitrace.app.goods.label.LabelPrintCheck;
 import com.jitrace.app.goods.label.LabelProofService;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
@@ -57,15 +57,15 @@ class PrintFileJob implements JobHandler {
                 run.organisation(),
                 () -> printOrderQueries.get(run.organisation(), run.parameters().text("order")));
         return switch (labelProofService.ofBatch(order.design(), order.ref(), order.lot())) {
-            case LabelProof.Printable proof -> write(run, order, proof);
-            case LabelProof.Unprintable not -> {
+            case LabelPrintCheck.Printable proof -> write(run, order, proof);
+            case LabelPrintCheck.Unprintable not -> {
                 LocalisableMessage why = not.faults().getFirst().why();
                 yield new JobResult.NotDone(why.key(), String.join(" ", why.arguments()));
             }
         };
     }
 
-    private JobResult write(JobRun run, PrintOrder order, LabelProof.Printable proof) throws IOException {
+    private JobResult write(JobRun run, PrintOrder order, LabelPrintCheck.Printable proof) throws IOException {
         RevealedCodes codes = codeRevealService
                 .open(
                         order.brand(),

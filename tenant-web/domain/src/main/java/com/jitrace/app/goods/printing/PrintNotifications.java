@@ -19,8 +19,8 @@ class PrintNotifications {
     DomainEventListener notifier(NotificationCreator notificationCreator, OrganisationDirectory organisationDirectory) {
         return new Notifier("print-notifications", notificationCreator)
                 .on(
-                        PrintOrderChanged.TYPE,
-                        PrintOrderChanged.class,
+                        PrintOrderChangedEvent.TYPE,
+                        PrintOrderChangedEvent.class,
                         change -> otherSide(change, organisationDirectory)
                                 .get(
                                         "print." + change.state().name().toLowerCase(Locale.ROOT),
@@ -29,7 +29,7 @@ class PrintNotifications {
     }
 
     private static NotificationRecipients otherSide(
-            PrintOrderChanged change, OrganisationDirectory organisationDirectory) {
+            PrintOrderChangedEvent change, OrganisationDirectory organisationDirectory) {
         if (change.state() == PrintOrder.PrintState.DOWNLOADED || change.state() == PrintOrder.PrintState.REPORTED) {
             return NotificationRecipients.roles(Role.BRAND_ADMIN);
         }

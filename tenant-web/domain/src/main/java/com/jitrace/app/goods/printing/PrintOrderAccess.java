@@ -132,7 +132,7 @@ class PrintOrderAccess {
     /** Publishes a step, and returns the order as it is now. */
     PrintResult<PrintOrder> publish(PrintOrder order, PrintOrder.PrintState state) {
         eventPublisher.publish(
-                new PrintOrderChanged(unitOfWork.newId(), order.id(), order.ref(), order.printer(), state));
+                new PrintOrderChangedEvent(unitOfWork.newId(), order.id(), order.ref(), order.printer(), state));
         return PrintResult.done(current(order));
     }
 }

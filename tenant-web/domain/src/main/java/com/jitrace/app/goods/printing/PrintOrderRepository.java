@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.printing;
 
 import com.jitrace.app.organisation.persistence.RowLocks;
-import com.jitrace.app.organisation.tenancy.RestoredLinks;
+import com.jitrace.app.organisation.tenancy.RestoredLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -10,7 +10,7 @@ import org.hibernate.annotations.processing.HQL;
 import org.hibernate.query.SelectionQuery;
 
 /** The print orders in the open database. The build checks the queries and writes the bean. */
-interface PrintOrderRepository extends RestoredLinks {
+interface PrintOrderRepository extends RestoredLinkOwner {
     Session session();
 
     default void add(PrintOrderEntity order) {

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.label.LabelArchive;
 import com.jitrace.app.goods.label.LabelDesign;
 import com.jitrace.app.goods.label.LabelDesignService;
 import com.jitrace.app.goods.label.LabelFormat;
-import com.jitrace.app.goods.label.LabelProof;
+import com.jitrace.app.goods.label.LabelPrintCheck;
 import com.jitrace.app.goods.label.LabelProofService;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
@@ -89,14 +89,14 @@ public class PrintOrderService {
             return PrintResult.refused("note", "print.note-long", PrintRequest.NOTE_CHARACTERS_MAX);
         }
         return switch (labelProofService.ofBatch(design.get(), request.ref(), request.lot())) {
-            case LabelProof.Unprintable not -> new PrintResult.Refused<>(not.faults());
-            case LabelProof.Printable proof ->
+            case LabelPrintCheck.Unprintable not -> new PrintResult.Refused<>(not.faults());
+            case LabelPrintCheck.Printable proof ->
                 unitOfWork.inTransaction(() -> store(request, design.get(), proof, printer.get()));
         };
     }
 
     private PrintResult<Ordered> store(
-            PrintRequest request, LabelDesign design, LabelProof.Printable proof, String printer) {
+            PrintRequest request, LabelDesign design, LabelPrintCheck.Printable proof, String printer) {
         Optional<CertifiedBatch> found = batchQueries.findBatch(request.ref());
         if (found.isEmpty()) {
             return PrintResult.refused("batch", "capture.unknown-batch");

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.printing;
 
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.ReleaseGoods;
+import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
@@ -60,7 +60,7 @@ public class PrintReleaseService {
         int items = 0;
         for (GoodsSelection portion : ItemRanges.portions(good)) {
             RecordingResult recorded = movementService.record(
-                    new ReleaseGoods(portion, Optional.of(order.lot()).filter(lot -> !lot.isEmpty()), where));
+                    new ReleaseGoodsCommand(portion, Optional.of(order.lot()).filter(lot -> !lot.isEmpty()), where));
             if (!(recorded instanceof RecordingResult.Waiting waiting)) {
                 return submissions.isEmpty() ? recorded : outcome;
             }

@@ -57,22 +57,22 @@ public class PrintReportService {
     }
 
     private PrintResult<PrintOrder> report(PrintOrderEntity stored, PrintOrder order, int printed, List<String> lines) {
-        List<String> entries = WasteList.entries(lines);
+        List<String> entries = WastedLabelList.entries(lines);
         if (!takesReport(order)) {
             return PrintResult.refused("", "print.no-report");
         }
-        if (entries.size() > WasteList.ENTRIES_MAX) {
-            return PrintResult.refused("wasted", "print.too-many-entries", WasteList.ENTRIES_MAX);
+        if (entries.size() > WastedLabelList.ENTRIES_MAX) {
+            return PrintResult.refused("wasted", "print.too-many-entries", WastedLabelList.ENTRIES_MAX);
         }
         Function<Code, OptionalInt> codes = codesOf(order);
-        WasteList listed = WasteList.read(entries, order, codes);
-        WasteList grouped = WasteList.read(
-                WasteList.entries(
-                        lines.stream().map(WasteList::withoutThousands).toList()),
+        WastedLabelList listed = WastedLabelList.read(entries, order, codes);
+        WastedLabelList grouped = WastedLabelList.read(
+                WastedLabelList.entries(
+                        lines.stream().map(WastedLabelList::withoutThousands).toList()),
                 order,
                 codes);
         // "1,200" is two labels or one, and the number of good labels tells which
-        WasteList wasted = Stream.of(listed, grouped)
+        WastedLabelList wasted = Stream.of(listed, grouped)
                 .filter(one -> one.faults(order, printed).isEmpty())
                 .findFirst()
                 .orElse(listed.unknown().isEmpty() ? listed : grouped);

@@ -14,7 +14,7 @@ import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.table.RowStatus;
 import com.jitrace.app.table.SaveResult;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.table.VoidedRowMark;
 import com.jitrace.app.text.BilingualText;
@@ -80,12 +80,12 @@ public class WasteImporter implements Importer {
     }
 
     @Override
-    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
+    public ImportTable read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
         return ImportTableLimits.of(ROWS_MAX, FIELDS).read(bytes);
     }
 
     @Override
-    public List<ImportField> fields(Table table, ImportOptions options) {
+    public List<ImportField> fields(ImportTable table, ImportOptions options) {
         return FIELDS;
     }
 
@@ -104,11 +104,11 @@ public class WasteImporter implements Importer {
         Function<Code, OptionalInt> codes = printOrderAccess.at(order.brand(), () -> printReportService.codesOf(order));
         int printed = NumberParser.count(check.options().text(PRINTED)).orElse(0);
         List<String> ranges = ranges(wasted(check, order, codes));
-        if (ranges.size() > WasteList.ENTRIES_MAX) {
-            throw new UnreadableTableException("print.too-many-entries", WasteList.ENTRIES_MAX);
+        if (ranges.size() > WastedLabelList.ENTRIES_MAX) {
+            throw new UnreadableTableException("print.too-many-entries", WastedLabelList.ENTRIES_MAX);
         }
         if (check.isGood()) {
-            WasteList.read(ranges, order, codes).faults(order, printed).forEach(check::fault);
+            WastedLabelList.read(ranges, order, codes).faults(order, printed).forEach(check::fault);
         }
         // the order is in its brand's database, so the report cannot share a transaction with a printer's file
         return run -> switch (printReportService.report(order.id(), printed, ranges)) {
@@ -130,7 +130,7 @@ public class WasteImporter implements Importer {
             if (status == RowStatus.UNCLEAR) {
                 check.fault(row.fault(STATUS, "table.status-unclear", row.text(STATUS)));
             }
-            WasteList.labels(entry, order, codes)
+            WastedLabelList.labels(entry, order, codes)
                     .ifPresentOrElse(
                             labels -> {
                                 wasted.set(labels.first(), labels.last() + 1, status == RowStatus.BAD);
@@ -154,7 +154,7 @@ public class WasteImporter implements Importer {
     private static String number(String cell) {
         return NumberParser.count(cell)
                 .map(String::valueOf)
-                .orElseGet(() -> WasteList.withoutThousands(SpellingNormaliser.plain(cell)));
+                .orElseGet(() -> WastedLabelList.withoutThousands(SpellingNormaliser.plain(cell)));
     }
 
     /** As labels count them, from 1. */

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.recording;
 
 import com.jitrace.app.goods.custody.WholeUnitFinder;
-import com.jitrace.app.goods.expected.ExpectedGoods;
+import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.expected.ExpectedGoodsReader;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
@@ -58,7 +58,7 @@ public class EventRecorder {
 
     private final Outbox outbox;
     private final ExpectedGoodsReader reader;
-    private final GatedParts gated;
+    private final GateOnlyProducts gated;
     private final Clock clock;
     private final EventDetailsFactory eventDetailsFactory;
     private final CommitmentOpeningRepository commitmentOpeningRepository;
@@ -67,7 +67,7 @@ public class EventRecorder {
     EventRecorder(
             Outbox outbox,
             ExpectedGoodsReader reader,
-            GatedParts gated,
+            GateOnlyProducts gated,
             Clock clock,
             EventDetailsFactory eventDetailsFactory,
             CommitmentOpeningRepository commitmentOpeningRepository) {
@@ -91,11 +91,11 @@ public class EventRecorder {
     public RecordingResult write(
             SignedInUser who, Event event, List<SelectionBrandShare> shares, StatementFactory factory) {
         if (isForGate(event.act(), shares)) {
-            return new RecordingResult.NotRecorded(List.of(new MovementRefusal("", GatedParts.ONLY_AT_GATE)));
+            return new RecordingResult.NotRecorded(List.of(new MovementRefusal("", GateOnlyProducts.ONLY_AT_GATE)));
         }
         Entries entries = begin(event.act().written());
         if (event.act() == Act.SHIP || event.act() == Act.RECEIVE) {
-            ExpectedGoods goods = reader.read(new ExpectedGoodsReader.Wanted(
+            PendingGoodsState goods = reader.read(new ExpectedGoodsReader.Wanted(
                     SelectionBrandShare.itemsOf(shares), SelectionBrandShare.unitsOf(shares), true));
             new WholeUnitFinder(goods, event.act(), shares)
                     .divide(shares)
@@ -107,7 +107,7 @@ public class EventRecorder {
     }
 
     /** The pallet off which a case is taken before it is shipped alone. */
-    public static Optional<String> palletLeft(ExpectedGoods goods, Act act, SelectionBrandShare share) {
+    public static Optional<String> palletLeft(PendingGoodsState goods, Act act, SelectionBrandShare share) {
         return share.unit().map(goods::around).filter(pallet -> act == Act.SHIP && !pallet.isEmpty());
     }
 
@@ -139,7 +139,7 @@ public class EventRecorder {
 
         private final String subject;
         private final EventDetailsFactory.Series details;
-        private final Map<String, StatementPortions> byParty = new LinkedHashMap<>();
+        private final Map<String, StatementSplitter> byParty = new LinkedHashMap<>();
         private boolean neverAuthorised;
         private int items;
 
@@ -163,7 +163,7 @@ public class EventRecorder {
                     details.of(new Event(Act.UNPACK, event.where(), event.at(), Optional.empty()), share)
                             .orElseThrow())));
             statements.addAll(factory.statements(share, found.get()));
-            byParty.computeIfAbsent(share.party().id(), party -> new StatementPortions())
+            byParty.computeIfAbsent(share.party().id(), party -> new StatementSplitter())
                     .add(statements);
             items += share.count();
         }

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.selection;
 
 import com.jitrace.app.goods.code.IssuedBatch;
-import com.jitrace.app.goods.expected.ExpectedGoods;
+import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -125,7 +125,7 @@ public class SelectionResolver {
     /** The same for one unit among goods that were read before. */
     public Optional<SelectionBrandShare> unitAmong(
             OrganisationId self,
-            ExpectedGoods goods,
+            PendingGoodsState goods,
             String name,
             Optional<String> id,
             Consumer<MovementRefusal> wrong) {

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.selection;
 
-import com.jitrace.app.goods.expected.ExpectedGoods;
+import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.expected.ExpectedGoodsReader;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -55,7 +55,7 @@ class UnitContentFinder {
         Map<String, String> ids = databases.readOnly(self, () -> unitLabelRepository.units(named));
         Map<String, Content> contents = new LinkedHashMap<>();
         if (!ids.isEmpty()) {
-            ExpectedGoods goods = read(self, ids.values());
+            PendingGoodsState goods = read(self, ids.values());
             ids.forEach((name, unit) ->
                     visible(self, goods, unit).ifPresent(items -> contents.put(name, new Content(unit, items))));
         }
@@ -73,7 +73,7 @@ class UnitContentFinder {
     }
 
     /** An organisation sees a unit if it knows items in it, holds it or is its addressee. */
-    Optional<List<BatchItems>> visible(OrganisationId self, ExpectedGoods goods, String unit) {
+    Optional<List<BatchItems>> visible(OrganisationId self, PendingGoodsState goods, String unit) {
         List<BatchItems> items = goods.contents(unit);
         return goods.topmost(unit)
                 .map(top -> List.of(top.custody().custodian(), top.custody().addressee()))
@@ -82,7 +82,7 @@ class UnitContentFinder {
                 .map(parties -> items);
     }
 
-    private ExpectedGoods read(OrganisationId self, Collection<String> units) {
+    private PendingGoodsState read(OrganisationId self, Collection<String> units) {
         return databases.readOnly(self, () -> reader.read(new ExpectedGoodsReader.Wanted(List.of(), units, false)));
     }
 }

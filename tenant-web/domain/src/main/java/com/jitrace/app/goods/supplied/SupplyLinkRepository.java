@@ -59,14 +59,14 @@ public class SupplyLinkRepository {
     }
 
     /** Empty if it was voided. */
-    public Optional<SupplyPairing> standing(String standInRef) {
+    public Optional<SuppliedItemMapping> standing(String standInRef) {
         return Sql.of("SELECT * FROM supply_link WHERE stand_in_ref = ? AND voided_at = 0", standInRef)
                 .first(session, SupplyLinkRepository::pairing);
     }
 
     /** Reads a row that has the columns of {@code supply_link}. */
-    public static SupplyPairing pairing(ResultSet row) throws SQLException {
-        return new SupplyPairing(
+    public static SuppliedItemMapping pairing(ResultSet row) throws SQLException {
+        return new SuppliedItemMapping(
                 row.getString("ref"),
                 Ranges.parse(row.getString("items")),
                 row.getString("stand_in_ref"),

@@ -61,7 +61,7 @@ class TransportEndListener implements DomainEventListener {
     @Override
     public Set<String> types() {
         return Stream.concat(
-                        Stream.of(TransportChanged.TYPE), ENDING_ACTS.stream().map(act -> "entry." + act))
+                        Stream.of(TransportChangedEvent.TYPE), ENDING_ACTS.stream().map(act -> "entry." + act))
                 .collect(Collectors.toSet());
     }
 
@@ -72,7 +72,7 @@ class TransportEndListener implements DomainEventListener {
 
     @Override
     public boolean mayConcern(OrganisationId organisation, List<StoredEvent> together) {
-        return together.stream().anyMatch(event -> event.type().equals(TransportChanged.TYPE))
+        return together.stream().anyMatch(event -> event.type().equals(TransportChangedEvent.TYPE))
                 || !carrying(organisation, together).isEmpty();
     }
 
@@ -83,8 +83,8 @@ class TransportEndListener implements DomainEventListener {
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
-        List<String> touched = event.type().equals(TransportChanged.TYPE)
-                ? List.of(event.as(TransportChanged.class).transport())
+        List<String> touched = event.type().equals(TransportChangedEvent.TYPE)
+                ? List.of(event.as(TransportChangedEvent.class).transport())
                 : carrying(organisation, List.of(event));
         touched.forEach(id -> databases.inTransaction(organisation, () -> {
             transportRepository.lock(id).ifPresent(transport -> review(transport));
@@ -106,7 +106,7 @@ class TransportEndListener implements DomainEventListener {
             transportRepository.end(transport.id(), clock.millis());
         }
         if (receiptKm != transport.receiptKm()) {
-            eventPublisher.publish(new TransportJudged(
+            eventPublisher.publish(new TransportJudgedEvent(
                     transport.id(), transport.points(), transport.jumpKm(), receiptKm, !transport.isImplausible()));
         }
     }

@@ -28,8 +28,8 @@ class TransportNotifications {
             NotificationCreator notificationCreator, Databases databases, OrganisationDirectory organisationDirectory) {
         return new Notifier("transport-notifications", notificationCreator)
                 .on(
-                        TransportJudged.TYPE,
-                        TransportJudged.class,
+                        TransportJudgedEvent.TYPE,
+                        TransportJudgedEvent.class,
                         (brand, judged) -> databases
                                 .readOnly(brand, () -> transportRepository.find(judged.transport()))
                                 .flatMap(transport -> new NotificationRecipients.InOrganisations(

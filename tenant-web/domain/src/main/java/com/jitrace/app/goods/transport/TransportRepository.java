@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.grantor.GrantorColumnQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
-import com.jitrace.app.sync.projection.EntryCertified;
+import com.jitrace.app.sync.projection.EntryCertifiedEvent;
 import com.jitrace.app.sync.readmodel.StockQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Produces;
@@ -224,7 +224,7 @@ public class TransportRepository {
                         JOIN transport_item i ON i.ref = e.ref AND i.first_index <= e.last_index AND i.last_index >= e.first_index
                         JOIN transport t ON t.id = i.transport_id WHERE t.ends_at > ? OR t.received_at = 0""",
                         StockQueries.itemsOfEntries(entries.stream()
-                                .map(event -> event.as(EntryCertified.class).entry())
+                                .map(event -> event.as(EntryCertifiedEvent.class).entry())
                                 .toList()),
                         now)
                 .texts(session);

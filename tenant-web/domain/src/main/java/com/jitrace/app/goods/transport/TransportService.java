@@ -103,7 +103,7 @@ public class TransportService {
                             forwarding)
                     .forEach(change ->
                             log.recordAtBrand(brand, unitOfWork.user(), SecurityEvent.Kind.TRANSPORT_CHANGED, change));
-            eventPublisher.publish(new TransportChanged(id, 0));
+            eventPublisher.publish(new TransportChangedEvent(id, 0));
             return Optional.of(id);
         });
     }

@@ -116,11 +116,11 @@ class WaypointWriter {
 
         transportRepository.setLastPosition(transport, last, jumpKm, WaypointAnchorTask.nextTime(now));
         if (jumpKm > transport.jumpKm()) {
-            eventPublisher.publish(new TransportJudged(
+            eventPublisher.publish(new TransportJudgedEvent(
                     transport.id(), last.number(), jumpKm, transport.receiptKm(), !transport.isImplausible()));
         }
         if (transport.receivedAt() > 0) {
-            eventPublisher.publish(new TransportChanged(transport.id(), last.number()));
+            eventPublisher.publish(new TransportChangedEvent(transport.id(), last.number()));
         }
     }
 }

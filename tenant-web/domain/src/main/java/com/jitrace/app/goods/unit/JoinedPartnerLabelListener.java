@@ -2,7 +2,7 @@ package com.jitrace.app.goods.unit;
 
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
-import com.jitrace.app.organisation.partner.ListedPartnerJoined;
+import com.jitrace.app.organisation.partner.ListedPartnerJoinedEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -48,12 +48,12 @@ class JoinedPartnerLabelListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(ListedPartnerJoined.TYPE);
+        return Set.of(ListedPartnerJoinedEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
-        String party = event.as(ListedPartnerJoined.class).party();
+        String party = event.as(ListedPartnerJoinedEvent.class).party();
         // such a shipment may have been submitted before there was anybody to deliver its labels to
         boolean pending = databases.readOnly(brand, () -> outbox.onTheirWay(List.of(), PENDING_ROWS_MAX)).stream()
                 .flatMap(row -> row.statements().stream())

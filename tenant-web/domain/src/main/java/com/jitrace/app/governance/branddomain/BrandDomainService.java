@@ -1,14 +1,14 @@
 package com.jitrace.app.governance.branddomain;
 
 import com.jitrace.app.governance.branddomain.BrandDomain.DomainState;
-import com.jitrace.app.governance.customer.CustomerNews;
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.governance.customer.CustomerNewsEvent;
+import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.domainvalidation.DomainName;
-import com.jitrace.app.organisation.domainvalidation.DomainTokens;
+import com.jitrace.app.organisation.domainvalidation.DomainTokenLookup;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.suspension.Suspension;
@@ -31,12 +31,12 @@ public class BrandDomainService {
     static final int NAME_CHARACTERS_MAX = 60;
 
     /** A search waits for other people's servers. */
-    private static final WorkSlots SEARCHES = new WorkSlots("searches for tokens of domains", 2, 1_000);
+    private static final MemoryWorkSlots SEARCHES = new MemoryWorkSlots("searches for tokens of domains", 2, 1_000);
 
     private static final List<FieldFault> UNKNOWN = List.of(FieldFault.of("", "domain.unknown"));
 
     private final UnitOfWork unitOfWork;
-    private final DomainTokens tokens;
+    private final DomainTokenLookup tokens;
     private final ServedDomainCache servedDomainCache;
     private final SecurityLog log;
     private final EventPublisher eventPublisher;
@@ -46,7 +46,7 @@ public class BrandDomainService {
     @Inject
     BrandDomainService(
             UnitOfWork unitOfWork,
-            DomainTokens tokens,
+            DomainTokenLookup tokens,
             ServedDomainCache servedDomainCache,
             SecurityLog log,
             EventPublisher eventPublisher,
@@ -110,7 +110,7 @@ public class BrandDomainService {
             return List.of();
         });
         if (faults.isEmpty()) {
-            publish(CustomerNews.toOperators(domain.getToken(), "domain.validated", domain.getName()));
+            publish(CustomerNewsEvent.toOperators(domain.getToken(), "domain.validated", domain.getName()));
         }
         return faults;
     }
@@ -128,7 +128,7 @@ public class BrandDomainService {
             return List.of();
         });
         if (faults.isEmpty() && !name.isEmpty()) {
-            publish(new CustomerNews(unitOfWork.newId(), "security.domain", name, "domain", false));
+            publish(new CustomerNewsEvent(unitOfWork.newId(), "security.domain", name, "domain", false));
         }
         return faults;
     }
@@ -156,7 +156,7 @@ public class BrandDomainService {
         return faults;
     }
 
-    private void publish(CustomerNews news) {
+    private void publish(CustomerNewsEvent news) {
         unitOfWork.inTransaction(() -> {
             eventPublisher.publish(news);
             return true;

@@ -1,7 +1,7 @@
 package com.jitrace.app.governance.branddomain;
 
 import com.jitrace.app.governance.customer.CustomerAccount;
-import com.jitrace.app.governance.customer.CustomerNews;
+import com.jitrace.app.governance.customer.CustomerNewsEvent;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -55,7 +55,7 @@ public class DomainSupervisionService {
             servedDomainCache.refresh();
             unitOfWork.inDatabaseOf(new OrganisationId(customer.id()), () -> {
                 log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.DOMAIN_REMOVED, name);
-                eventPublisher.publish(new CustomerNews(unitOfWork.newId(), "domain.removed", name, "domain", false));
+                eventPublisher.publish(new CustomerNewsEvent(unitOfWork.newId(), "domain.removed", name, "domain", false));
                 return true;
             });
         }

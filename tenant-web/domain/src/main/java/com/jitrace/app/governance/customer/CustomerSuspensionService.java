@@ -50,9 +50,9 @@ public class CustomerSuspensionService {
                 customerStateRepository.suspend(new Suspension(
                         suspensionQueries.find().map(Suspension::since).orElseGet(unitOfWork::now), reason.strip()));
                 log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.SUSPENDED, reason.strip());
-                eventPublisher.publish(CustomerNews.toBrand(unitOfWork.newId(), "customer.suspended", reason.strip()));
+                eventPublisher.publish(CustomerNewsEvent.toBrand(unitOfWork.newId(), "customer.suspended", reason.strip()));
                 eventPublisher.publish(
-                        CustomerNews.toOperators(unitOfWork.newId(), "customers.suspended", customer.name()));
+                        CustomerNewsEvent.toOperators(unitOfWork.newId(), "customers.suspended", customer.name()));
                 return true;
             });
             log.record(unitOfWork.user(), SecurityEvent.Kind.SUSPENDED, customer.name());
@@ -67,9 +67,9 @@ public class CustomerSuspensionService {
             unitOfWork.inDatabaseOf(new OrganisationId(customer.id()), () -> {
                 customerStateRepository.resume();
                 log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.RESUMED, "");
-                eventPublisher.publish(CustomerNews.toBrand(unitOfWork.newId(), "customer.resumed", ""));
+                eventPublisher.publish(CustomerNewsEvent.toBrand(unitOfWork.newId(), "customer.resumed", ""));
                 eventPublisher.publish(
-                        CustomerNews.toOperators(unitOfWork.newId(), "customers.resumed", customer.name()));
+                        CustomerNewsEvent.toOperators(unitOfWork.newId(), "customers.resumed", customer.name()));
                 return true;
             });
             log.record(unitOfWork.user(), SecurityEvent.Kind.RESUMED, customer.name());

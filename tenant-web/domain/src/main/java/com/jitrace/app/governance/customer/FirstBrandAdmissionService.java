@@ -2,7 +2,7 @@ package com.jitrace.app.governance.customer;
 
 import com.jitrace.app.governance.AdmissionService;
 import com.jitrace.app.governance.BrandRequest;
-import com.jitrace.app.governance.Proposal;
+import com.jitrace.app.governance.GovernanceProposal;
 import com.jitrace.app.governance.ProposalService;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Allowed;
@@ -69,14 +69,14 @@ public class FirstBrandAdmissionService {
         if (refusal.isPresent()) {
             return new NotAdmitted(refusal.get());
         }
-        ProposalService.View proposal = standing(Proposal.Kind.BRAND)
+        ProposalService.View proposal = standing(GovernanceProposal.Kind.BRAND)
                 .filter(one -> one.about().matches(Pattern.quote(brand.name()) + ", [0-9]+"))
                 .findFirst()
                 .orElseGet(() -> propose(brand));
-        standing(Proposal.Kind.OPERATOR).forEach(founding -> proposalService.approveAsInstallation(founding.id()));
+        standing(GovernanceProposal.Kind.OPERATOR).forEach(founding -> proposalService.approveAsInstallation(founding.id()));
         ProposalService.View signed =
                 proposalService.approveAsInstallation(proposal.id()).proposal();
-        if (signed.state() != Proposal.State.SENT) {
+        if (signed.state() != GovernanceProposal.State.SENT) {
             return new NotAdmitted(
                     "The data folder has too few operators' keys. Sign the proposals in the console, then run this command again.");
         }
@@ -89,10 +89,10 @@ public class FirstBrandAdmissionService {
                 signed.outboxId());
     }
 
-    private Stream<ProposalService.View> standing(Proposal.Kind kind) {
+    private Stream<ProposalService.View> standing(GovernanceProposal.Kind kind) {
         return proposalService.all().stream()
                 .filter(one -> one.kind() == kind
-                        && (one.state() == Proposal.State.OPEN || one.state() == Proposal.State.SENT));
+                        && (one.state() == GovernanceProposal.State.OPEN || one.state() == GovernanceProposal.State.SENT));
     }
 
     /** Without a domain, because consumers read a brand's domain as validated. */

@@ -61,7 +61,7 @@ public class LicenceDecisionService {
         // first, so that no request vanishes without an answer; a repetition has the same key
         unitOfWork.inDatabaseOf(new OrganisationId(customer.id()), () -> {
             eventPublisher.publish(
-                    CustomerNews.toBrand("declined " + request.askedAt(), "licence.declined", reason.strip()));
+                    CustomerNewsEvent.toBrand("declined " + request.askedAt(), "licence.declined", reason.strip()));
             return true;
         });
         return unitOfWork.inControlDatabase(() -> {

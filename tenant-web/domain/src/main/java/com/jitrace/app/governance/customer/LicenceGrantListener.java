@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.projection.EntryCertified;
+import com.jitrace.app.sync.projection.EntryCertifiedEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -61,7 +61,7 @@ class LicenceGrantListener implements DomainEventListener {
                 .isEmpty()) {
             return Result.DONE;
         }
-        String id = event.as(EntryCertified.class).subject();
+        String id = event.as(EntryCertifiedEvent.class).subject();
         List<LicenceBalance.HeldLicence> all = databases
                 .readOnly(organisation, () -> licenceUsageQueries.licenceBalance(event.happenedAt()))
                 .licences();

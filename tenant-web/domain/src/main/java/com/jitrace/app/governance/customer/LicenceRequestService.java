@@ -50,7 +50,7 @@ public class LicenceRequestService {
         }
         return unitOfWork.inTransaction(() -> {
             eventPublisher.publish(
-                    CustomerNews.toOperators(unitOfWork.newId(), "licence.requested", admin.organisationName()));
+                    CustomerNewsEvent.toOperators(unitOfWork.newId(), "licence.requested", admin.organisationName()));
             return List.of();
         });
     }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class LicenceWarningTask implements ScheduledTask {
 
-    private record Unsent(Shortage shortage, CustomerNews news) {}
+    private record Unsent(Shortage shortage, CustomerNewsEvent news) {}
 
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
@@ -104,8 +104,8 @@ class LicenceWarningTask implements ScheduledTask {
                 .toList();
     }
 
-    private static CustomerNews news(LicenceBalance.LicenceWarning warning, String occasion, String argument) {
-        return CustomerNews.toBrand(
+    private static CustomerNewsEvent news(LicenceBalance.LicenceWarning warning, String occasion, String argument) {
+        return CustomerNewsEvent.toBrand(
                 warning + " " + occasion,
                 "licence." + warning.name().toLowerCase(Locale.ROOT).replace('_', '-'),
                 argument);

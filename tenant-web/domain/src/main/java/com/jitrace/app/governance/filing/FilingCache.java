@@ -11,7 +11,7 @@ import java.util.Map;
 /** Holds the filings and verification files of all domains in memory, so that a public page costs no query. */
 @ApplicationScoped
 class FilingCache {
-    private record ByDomain(Map<String, DomainFiling> filings, Map<String, List<DomainVerificationFile>> files) {}
+    private record ByDomain(Map<String, DomainIcpFiling> filings, Map<String, List<DomainVerificationFile>> files) {}
 
     private final ControlDatabaseSnapshot<ByDomain> stored;
 
@@ -24,8 +24,8 @@ class FilingCache {
                 () -> new ByDomain(repository.filingsByDomain(), repository.filesByDomain()));
     }
 
-    DomainFiling filing(String domain) {
-        return stored.get().filings().getOrDefault(domain, DomainFiling.NONE);
+    DomainIcpFiling filing(String domain) {
+        return stored.get().filings().getOrDefault(domain, DomainIcpFiling.NONE);
     }
 
     List<DomainVerificationFile> files(String domain) {

@@ -13,8 +13,8 @@ import org.hibernate.Session;
 class FilingRepository {
     record FilingRow(
             String domain, String company, String registrationNumber, String icp, String police, String blockchain) {
-        DomainFiling filing() {
-            return new DomainFiling(company, registrationNumber, icp, police, blockchain);
+        DomainIcpFiling filing() {
+            return new DomainIcpFiling(company, registrationNumber, icp, police, blockchain);
         }
     }
 
@@ -27,7 +27,7 @@ class FilingRepository {
         this.session = session;
     }
 
-    Map<String, DomainFiling> filingsByDomain() {
+    Map<String, DomainIcpFiling> filingsByDomain() {
         return Sql.of("SELECT domain, company, registration_number, icp, police, blockchain FROM domain_filing")
                 .list(session, FilingRow.class)
                 .stream()
@@ -45,7 +45,7 @@ class FilingRepository {
                                 Collectors.toUnmodifiableList())));
     }
 
-    void save(String domain, DomainFiling filing) {
+    void save(String domain, DomainIcpFiling filing) {
         Sql.of(
                         "REPLACE INTO domain_filing (validated_name, domain, company, registration_number, icp, police, blockchain)"
                                 + " VALUES (NULLIF(?, ''), ?)",

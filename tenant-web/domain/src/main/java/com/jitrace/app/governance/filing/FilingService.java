@@ -47,7 +47,7 @@ public class FilingService {
         this.filingRepository = filingRepository;
     }
 
-    public List<DomainFiling.FooterLine> footer(String domain) {
+    public List<DomainIcpFiling.FooterLine> footer(String domain) {
         return filings.filing(domain).withBlockchainOf(filings.filing(PLATFORM)).lines();
     }
 
@@ -58,7 +58,7 @@ public class FilingService {
     }
 
     /** What a domain shows. */
-    public record DomainEntries(DomainFiling filing, List<DomainVerificationFile> files) {}
+    public record DomainEntries(DomainIcpFiling filing, List<DomainVerificationFile> files) {}
 
     /** As stored now, for editing; empty if the user may not change this domain. */
     @Allowed({Role.OPERATOR, Role.BRAND_ADMIN})
@@ -71,7 +71,7 @@ public class FilingService {
     }
 
     @Allowed({Role.OPERATOR, Role.BRAND_ADMIN})
-    public List<FieldFault> save(String domain, DomainFiling filing) {
+    public List<FieldFault> save(String domain, DomainIcpFiling filing) {
         return change(domain, "footer", filing.faults(), () -> filingRepository.save(domain, filing));
     }
 

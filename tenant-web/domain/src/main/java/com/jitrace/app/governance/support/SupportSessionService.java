@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.SupportGrant;
 import com.jitrace.app.organisation.account.SupportGrantRepository;
-import com.jitrace.app.organisation.account.WorkOrigin;
+import com.jitrace.app.organisation.account.UserActionChannel;
 import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -71,7 +71,7 @@ public class SupportSessionService {
                 log.record(auditor, SecurityEvent.Kind.SUPPORT_READ, path);
                 loggedAt.put(read, clock.millis());
             }
-            user.actAs(auditor, WorkOrigin.REQUEST);
+            user.actAs(auditor, UserActionChannel.REQUEST);
         });
         return found;
     }

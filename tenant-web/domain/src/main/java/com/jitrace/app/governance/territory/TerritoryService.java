@@ -159,7 +159,7 @@ public class TerritoryService {
             store(brand, List.of(move.row(id, pending))).ifPresent(submissions::add);
         }
         if (from.isPresent() && from.get() < unitOfWork.now()) {
-            eventPublisher.publish(new TerritoryBackdated(
+            eventPublisher.publish(new TerritoryBackdatedEvent(
                     unitOfWork.newId(),
                     party,
                     List.copyOf(areas),

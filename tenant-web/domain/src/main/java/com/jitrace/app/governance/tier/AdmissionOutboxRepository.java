@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
-import com.jitrace.app.organisation.partner.WorkshopAdmitted;
+import com.jitrace.app.organisation.partner.WorkshopAdmittedEvent;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.document.CommitmentFactory;
 import com.jitrace.app.sync.document.CommitmentOpening;
@@ -61,7 +61,7 @@ class AdmissionOutboxRepository {
     }
 
     /** In a transaction on the patron's database. Returns the rows of its outbox that have the authorisations. */
-    List<Long> write(AdmittingParty patron, PartnerDirectoryChange change, Map<String, AdmissionKey> keys) {
+    List<Long> write(AdmittingParty patron, PartnerDirectoryChange change, Map<String, PartnerFirstKey> keys) {
         Map<String, Admit> admissions = admissions(patron, change.added(), keys);
         boolean held = certifiedOwnKey.at(unitOfWork.now()).pub().isPresent();
         List<Long> submissions = new ArrayList<>();
@@ -86,12 +86,12 @@ class AdmissionOutboxRepository {
     }
 
     private Map<String, Admit> admissions(
-            AdmittingParty patron, List<NewPartner> added, Map<String, AdmissionKey> keys) {
+            AdmittingParty patron, List<NewPartner> added, Map<String, PartnerFirstKey> keys) {
         Map<String, Admit> admissions = new HashMap<>();
         List<CommitmentOpening> names = new ArrayList<>();
         for (NewPartner partner : added) {
             CommitmentOpening name = commitmentFactory.commitTo(partner.named());
-            AdmissionKey key = Objects.requireNonNull(keys.get(partner.party()));
+            PartnerFirstKey key = Objects.requireNonNull(keys.get(partner.party()));
             names.add(name);
             admissions.put(
                     partner.party(),
@@ -127,7 +127,7 @@ class AdmissionOutboxRepository {
     private void announce(List<NewPartner> added) {
         added.stream()
                 .filter(partner -> partner.preset() == AuthorisationPreset.WORKSHOP)
-                .forEach(workshop -> eventPublisher.publish(new WorkshopAdmitted(workshop.party())));
+                .forEach(workshop -> eventPublisher.publish(new WorkshopAdmittedEvent(workshop.party())));
         if (!added.isEmpty()) {
             String more = added.size() > 1 ? " + " + (added.size() - 1) : "";
             log.recordInTransaction(

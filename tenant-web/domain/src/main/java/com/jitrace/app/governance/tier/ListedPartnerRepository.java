@@ -32,12 +32,12 @@ class ListedPartnerRepository {
     }
 
     /** Makes a key for each, and returns the public keys by party. */
-    Map<String, AdmissionKey> add(OrganisationId brand, List<ListedPartner> added) {
-        Map<String, AdmissionKey> keys = new HashMap<>();
+    Map<String, PartnerFirstKey> add(OrganisationId brand, List<ListedPartner> added) {
+        Map<String, PartnerFirstKey> keys = new HashMap<>();
         List<List<Object>> rows = new ArrayList<>();
         for (ListedPartner one : added) {
             byte[] seed = keyring.newKey();
-            keys.put(one.partyId(), AdmissionKey.of(one.keyId(), Keyring.publicKey(seed)));
+            keys.put(one.partyId(), PartnerFirstKey.of(one.keyId(), Keyring.publicKey(seed)));
             rows.add(List.of(
                     one.partyId(),
                     one.parent(),
@@ -50,9 +50,9 @@ class ListedPartnerRepository {
     }
 
     /** For a partner with an organisation, whose own database is open. */
-    AdmissionKey addOwnKey(OrganisationId partner, String party, OrganisationId brand) {
+    PartnerFirstKey addOwnKey(OrganisationId partner, String party, OrganisationId brand) {
         PartyKey key = keyring.partyKey(partner, party, brand);
-        return AdmissionKey.of(key.keyId(), key.publicKey());
+        return PartnerFirstKey.of(key.keyId(), key.publicKey());
     }
 
     Optional<ListedPartner> find(String party) {

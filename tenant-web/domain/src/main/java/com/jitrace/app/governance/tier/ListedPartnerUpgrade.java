@@ -2,7 +2,7 @@ package com.jitrace.app.governance.tier;
 
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.key.Keyring;
-import com.jitrace.app.organisation.partner.ListedPartnerJoined;
+import com.jitrace.app.organisation.partner.ListedPartnerJoinedEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -73,7 +73,7 @@ class ListedPartnerUpgrade {
     void finish(OrganisationId brand, String party) {
         databases.inTransaction(brand, () -> {
             if (listed.remove(party)) {
-                eventPublisher.publish(new ListedPartnerJoined(party));
+                eventPublisher.publish(new ListedPartnerJoinedEvent(party));
             }
             return true;
         });

@@ -75,7 +75,7 @@ class PartnerDirectoryWriter {
     /** The outcome has the parties of the added partners, and the rows of the patron's outbox with their authorisations. */
     SaveResult write(AdmittingParty patron, PartnerDirectoryChange change, ImportRun run) {
         Party brand = organisationDirectory.ownParty(patron.party().tenant()).orElseThrow();
-        Map<String, AdmissionKey> keys = new HashMap<>();
+        Map<String, PartnerFirstKey> keys = new HashMap<>();
         for (NewPartner partner : change.added()) {
             partner.organisation()
                     .ifPresent(id -> keys.put(
@@ -98,7 +98,7 @@ class PartnerDirectoryWriter {
     }
 
     private SaveResult writeOfBrand(
-            AdmittingParty brand, PartnerDirectoryChange change, Map<String, AdmissionKey> ofOrganisations) {
+            AdmittingParty brand, PartnerDirectoryChange change, Map<String, PartnerFirstKey> ofOrganisations) {
         List<FieldFault> faults = new ArrayList<>(change.faults(partners.directory()));
         beyondLimit(brand, change.listed().size()).ifPresent(faults::add);
         if (!faults.isEmpty()) {
@@ -113,13 +113,13 @@ class PartnerDirectoryWriter {
                                 change.changed().stream())
                         .toList(),
                 unitOfWork.now());
-        Map<String, AdmissionKey> keys = new HashMap<>(ofOrganisations);
+        Map<String, PartnerFirstKey> keys = new HashMap<>(ofOrganisations);
         keys.putAll(prepare(brand.party(), change));
         return stored(change, admissionOutboxRepository.write(brand, change, keys));
     }
 
     /** Stores what the brand's database must have before the entries, and returns the keys of the listed partners. */
-    private Map<String, AdmissionKey> prepare(Party brand, PartnerDirectoryChange change) {
+    private Map<String, PartnerFirstKey> prepare(Party brand, PartnerDirectoryChange change) {
         territories.narrowAll(brand, change.grants());
         return listed.add(
                 brand.organisation(),

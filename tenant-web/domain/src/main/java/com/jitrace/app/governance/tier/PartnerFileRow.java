@@ -10,7 +10,7 @@ import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.MappedTable.FieldRow;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.NumberParser;
 import com.jitrace.app.text.SpellingNormaliser;
@@ -61,7 +61,7 @@ record PartnerFileRow(int line, PartnerForm form) {
             .toList();
 
     /** The console's export, which counts each partner's sites, also has the state of its partnership. */
-    static List<ImportField> fields(Table table, boolean ofBrand) {
+    static List<ImportField> fields(ImportTable table, boolean ofBrand) {
         List<ImportField> fields = new ArrayList<>(ofBrand ? OF_BRAND : OF_EVERY_PATRON);
         if (Stream.of("partners.partner", "nav.sites")
                 .allMatch(key -> table.header().stream().anyMatch(ImportField.titled(key)))) {

@@ -22,7 +22,7 @@ import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.SaveResult;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.table.VoidedRowMark;
 import com.jitrace.app.text.LocalisableMessage;
@@ -87,12 +87,12 @@ public class PartnerImporter implements Importer {
     }
 
     @Override
-    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
+    public ImportTable read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
         return ImportTableLimits.of(ROWS_MAX, PartnerFileRow.OF_BRAND).read(bytes);
     }
 
     @Override
-    public List<ImportField> fields(Table table, ImportOptions options) {
+    public List<ImportField> fields(ImportTable table, ImportOptions options) {
         return PartnerFileRow.fields(
                 table,
                 admittingPartyService
@@ -216,7 +216,7 @@ public class PartnerImporter implements Importer {
     }
 
     @Override
-    public Table adopt(CanonicalJson parameters) {
+    public ImportTable adopt(CanonicalJson parameters) {
         List<List<String>> rows = parameters.objects(
                 "partners",
                 form -> List.of(
@@ -226,7 +226,7 @@ public class PartnerImporter implements Importer {
                         form.text("places"),
                         String.valueOf(form.whole("days")),
                         String.valueOf(form.whole("admits"))));
-        return new Table(
+        return new ImportTable(
                 PartnerFileRow.OF_EVERY_PATRON.stream().map(ImportField::id).toList(),
                 rows,
                 IntStream.range(2, rows.size() + 2).boxed().toList(),

@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.projection.EntryCertified;
+import com.jitrace.app.sync.projection.EntryCertifiedEvent;
 import com.jitrace.app.sync.readmodel.RightsQueries;
 import com.jitrace.chain.entry.Revoke;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -66,7 +66,7 @@ class PartnershipChainListener implements DomainEventListener {
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
-        EntryCertified entry = event.as(EntryCertified.class);
+        EntryCertifiedEvent entry = event.as(EntryCertifiedEvent.class);
         organisationDirectory
                 .partyById(entry.author())
                 .filter(author -> author.organisation().equals(organisation))

@@ -5,11 +5,11 @@ import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.notification.NotificationCreator;
 import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
-import com.jitrace.app.organisation.partner.PartnershipChanged;
+import com.jitrace.app.organisation.partner.PartnershipChangedEvent;
 import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.sync.projection.EntryCertified;
+import com.jitrace.app.sync.projection.EntryCertifiedEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import java.util.List;
@@ -23,14 +23,14 @@ class PartnershipNotifications {
     DomainEventListener notifier(NotificationCreator notificationCreator, OrganisationDirectory organisationDirectory) {
         return new Notifier("revocation-notifications", notificationCreator)
                 .on(
-                        PartnershipChanged.TYPE,
-                        PartnershipChanged.class,
+                        PartnershipChangedEvent.TYPE,
+                        PartnershipChangedEvent.class,
                         (brand, change) -> organisationDirectory
                                 .partyById(change.party())
                                 .flatMap(party -> message(organisationDirectory, party, change)))
                 .on(
                         "entry.revoke",
-                        EntryCertified.class,
+                        EntryCertifiedEvent.class,
                         (organisation, entry) -> organisationDirectory
                                 .partyById(entry.author())
                                 .filter(author -> !author.organisation().equals(organisation)
@@ -42,7 +42,7 @@ class PartnershipNotifications {
     }
 
     private static Optional<Notifier.Message> message(
-            OrganisationDirectory organisationDirectory, Party party, PartnershipChanged change) {
+            OrganisationDirectory organisationDirectory, Party party, PartnershipChangedEvent change) {
         if (change.byPartner()) {
             return organisationDirectory
                     .find(party.organisation())

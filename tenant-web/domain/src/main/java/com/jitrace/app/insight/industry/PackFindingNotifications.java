@@ -30,19 +30,19 @@ class PackFindingNotifications implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of("entry.observe", "entry.stolen", StepFlagged.TYPE);
+        return Set.of("entry.observe", "entry.stolen", StepFlaggedEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
-        if (event.type().equals(StepFlagged.TYPE)) {
-            StepFlagged flagged = event.as(StepFlagged.class);
+        if (event.type().equals(StepFlaggedEvent.TYPE)) {
+            StepFlaggedEvent flagged = event.as(StepFlaggedEvent.class);
             String batch = flagged.goods().substring(0, flagged.goods().indexOf('/'));
             notificationCreator.send(
                     organisation,
                     event,
                     NotificationRecipients.roles(Role.BRAND_ADMIN, Role.BRAND_USER)
-                            .get(StepFlagged.TYPE, batch, "/console/findings.xhtml")
+                            .get(StepFlaggedEvent.TYPE, batch, "/console/findings.xhtml")
                             .onceAnHour(flagged.pack() + " " + flagged.code() + " "));
         } else {
             stepReviewTask.run(organisation);

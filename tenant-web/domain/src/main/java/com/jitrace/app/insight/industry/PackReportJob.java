@@ -1,8 +1,8 @@
 package com.jitrace.app.insight.industry;
 
 import com.jitrace.app.extension.PackCaller;
-import com.jitrace.app.goods.context.ItemContextFactory;
-import com.jitrace.app.goods.context.ItemContextPurpose;
+import com.jitrace.app.goods.context.PackItemContextFactory;
+import com.jitrace.app.goods.context.PackContextPurpose;
 import com.jitrace.app.goods.context.SimilarItemGroup;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
@@ -42,7 +42,7 @@ class PackReportJob implements JobHandler {
 
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
-    private final ItemContextFactory itemContextFactory;
+    private final PackItemContextFactory packItemContextFactory;
     private final PackCaller packCaller;
     private final Clock clock;
     private final ItemEventRepository itemEventRepository;
@@ -51,13 +51,13 @@ class PackReportJob implements JobHandler {
     PackReportJob(
             Databases databases,
             OrganisationDirectory organisationDirectory,
-            ItemContextFactory itemContextFactory,
+            PackItemContextFactory packItemContextFactory,
             PackCaller packCaller,
             Clock clock,
             ItemEventRepository itemEventRepository) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
-        this.itemContextFactory = itemContextFactory;
+        this.packItemContextFactory = packItemContextFactory;
         this.packCaller = packCaller;
         this.clock = clock;
         this.itemEventRepository = itemEventRepository;
@@ -72,8 +72,8 @@ class PackReportJob implements JobHandler {
     public JobResult run(JobRun run) throws IOException {
         CanonicalJson parameters = run.parameters();
         String name = parameters.text("report");
-        Optional<PackReport> report =
-                PackReport.find(databases.readOnly(run.organisation(), itemContextFactory::packs), name);
+        Optional<IndustryPackReport> report =
+                IndustryPackReport.find(databases.readOnly(run.organisation(), packItemContextFactory::packs), name);
         if (report.isEmpty()) {
             return new JobResult.NotDone("packs.no-report", name);
         }
@@ -105,18 +105,18 @@ class PackReportJob implements JobHandler {
 
     private final class Sheet {
         private final JobRun run;
-        private final PackReport report;
+        private final IndustryPackReport report;
         private final Language language;
-        private final ItemContextPurpose query;
+        private final PackContextPurpose query;
         private long rows;
         private long characters;
 
-        Sheet(JobRun run, PackReport report) {
+        Sheet(JobRun run, IndustryPackReport report) {
             this.run = run;
             this.report = report;
             this.language = Language.named(run.parameters().text("language")).orElseThrow();
-            this.query = new ItemContextPurpose(
-                    ItemContextPurpose.Purpose.REPORT,
+            this.query = new PackContextPurpose(
+                    PackContextPurpose.Purpose.REPORT,
                     organisationDirectory.brandParty(run.organisation()),
                     run.who().organisationName(),
                     clock.instant(),
@@ -152,7 +152,7 @@ class PackReportJob implements JobHandler {
         /** False when the pack fails, or was switched off meanwhile. */
         private boolean write(Writer out, ItemEvent step) throws IOException {
             for (SimilarItemGroup group :
-                    databases.readOnly(run.organisation(), () -> itemContextFactory.after(query, step))) {
+                    databases.readOnly(run.organisation(), () -> packItemContextFactory.after(query, step))) {
                 Optional<List<List<String>>> answer = group.packs().stream()
                         .filter(item -> item.pack().id().equals(report.pack().id()))
                         .findFirst()
@@ -172,7 +172,7 @@ class PackReportJob implements JobHandler {
                     characters += line.length();
                 }
             }
-            return PackReport.find(databases.readOnly(run.organisation(), itemContextFactory::packs), report.name())
+            return IndustryPackReport.find(databases.readOnly(run.organisation(), packItemContextFactory::packs), report.name())
                     .isPresent();
         }
 

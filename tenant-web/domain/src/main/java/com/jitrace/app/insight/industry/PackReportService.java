@@ -41,7 +41,7 @@ public class PackReportService {
 
     /** @param from the first day of UTC, like 2026-12-24; {@code to} is the last */
     public Order order(String report, String from, String to, Language language) {
-        if (PackReport.find(enabledPackCache.of(unitOfWork.user().organisation()), report)
+        if (IndustryPackReport.find(enabledPackCache.of(unitOfWork.user().organisation()), report)
                 .isEmpty()) {
             return new NotStarted(FieldFault.of("report", "packs.no-report", report));
         }

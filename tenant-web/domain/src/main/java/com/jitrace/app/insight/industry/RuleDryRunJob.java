@@ -4,8 +4,8 @@ import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.editing.RuleSetPublicationService;
 import com.jitrace.app.extension.ruleset.RuleDryRunResult;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
-import com.jitrace.app.goods.context.ItemContextFactory;
-import com.jitrace.app.goods.context.ItemContextPurpose;
+import com.jitrace.app.goods.context.PackItemContextFactory;
+import com.jitrace.app.goods.context.PackContextPurpose;
 import com.jitrace.app.goods.context.SimilarItemGroup;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
@@ -45,7 +45,7 @@ class RuleDryRunJob implements JobHandler {
     private final OrganisationDirectory organisationDirectory;
     private final RuleSetRepository ruleSets;
     private final StepRuleReplay stepRuleReplay;
-    private final ItemContextFactory itemContextFactory;
+    private final PackItemContextFactory packItemContextFactory;
     private final ReadModelQueries readModelQueries;
     private final ItemEventRepository itemEventRepository;
 
@@ -56,7 +56,7 @@ class RuleDryRunJob implements JobHandler {
             OrganisationDirectory organisationDirectory,
             RuleSetRepository ruleSets,
             StepRuleReplay stepRuleReplay,
-            ItemContextFactory itemContextFactory,
+            PackItemContextFactory packItemContextFactory,
             ReadModelQueries readModelQueries,
             ItemEventRepository itemEventRepository) {
         this.databases = databases;
@@ -64,7 +64,7 @@ class RuleDryRunJob implements JobHandler {
         this.organisationDirectory = organisationDirectory;
         this.ruleSets = ruleSets;
         this.stepRuleReplay = stepRuleReplay;
-        this.itemContextFactory = itemContextFactory;
+        this.packItemContextFactory = packItemContextFactory;
         this.readModelQueries = readModelQueries;
         this.itemEventRepository = itemEventRepository;
     }
@@ -82,7 +82,7 @@ class RuleDryRunJob implements JobHandler {
             return new JobResult.NotDone("own-rules.no-draft", "");
         }
         OwnRules draft = new OwnRules(0, 0, stored.file().orElseThrow());
-        OwnRules inForce = databases.readOnly(brand, itemContextFactory::packs).own();
+        OwnRules inForce = databases.readOnly(brand, packItemContextFactory::packs).own();
         String party = organisationDirectory.brandParty(brand);
         long since = clock.millis() - PERIOD.toMillis();
         List<ItemEvent> steps = databases.readOnly(brand, () -> itemEventRepository.newest(STEPS_MAX)).stream()
@@ -161,12 +161,12 @@ class RuleDryRunJob implements JobHandler {
         if (counted.isEmpty()) {
             return;
         }
-        ItemContextPurpose query = ItemContextPurpose.of(ItemContextPurpose.Purpose.RULES, party, clock.instant())
+        PackContextPurpose query = PackContextPurpose.of(PackContextPurpose.Purpose.RULES, party, clock.instant())
                 .withOwn(Optional.of(draft));
         List<ItemStateRun.Span> spans =
                 runs.stream().map(one -> one.run().span()).toList();
         ProcessStep.Party by = new ProcessStep.Party(party, "", true);
-        for (SimilarItemGroup group : databases.readOnly(brand, () -> itemContextFactory.of(query, ref, spans))) {
+        for (SimilarItemGroup group : databases.readOnly(brand, () -> packItemContextFactory.of(query, ref, spans))) {
             group.packs().stream()
                     .filter(item -> item.pack().isOwn())
                     .flatMap(item -> RuleDryRunResult.STEPS_OF_STOCK.stream()

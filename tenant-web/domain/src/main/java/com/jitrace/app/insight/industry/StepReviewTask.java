@@ -127,7 +127,7 @@ public class StepReviewTask implements ScheduledTask {
         ItemEvent step = found.step();
         packFindingRepository.add(
                 step, finding, found.goods().name(), found.goods().run().count());
-        eventPublisher.publish(new StepFlagged(
+        eventPublisher.publish(new StepFlaggedEvent(
                 step.entry(),
                 finding.pack(),
                 finding.code(),

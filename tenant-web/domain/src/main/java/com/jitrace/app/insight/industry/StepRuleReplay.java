@@ -1,10 +1,10 @@
 package com.jitrace.app.insight.industry;
 
 import com.jitrace.app.extension.OwnRules;
-import com.jitrace.app.extension.PackItem;
-import com.jitrace.app.goods.context.ContextHistoryEditor;
-import com.jitrace.app.goods.context.ItemContextFactory;
-import com.jitrace.app.goods.context.ItemContextPurpose;
+import com.jitrace.app.extension.PackItemView;
+import com.jitrace.app.goods.context.PackHistoryEditor;
+import com.jitrace.app.goods.context.PackItemContextFactory;
+import com.jitrace.app.goods.context.PackContextPurpose;
 import com.jitrace.app.goods.context.SimilarItemGroup;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -30,19 +30,19 @@ class StepRuleReplay {
      * @param after the goods as the step left them
      * @param before the same item for the rules, with the step's circumstances
      */
-    record Replayed(ItemEvent event, SimilarItemGroup goods, PackItem after, PackItem before) {
+    record Replayed(ItemEvent event, SimilarItemGroup goods, PackItemView after, PackItemView before) {
         ProcessStep step() {
             return after.context().steps().getLast();
         }
     }
 
     private final Databases databases;
-    private final ItemContextFactory itemContextFactory;
+    private final PackItemContextFactory packItemContextFactory;
 
     @Inject
-    StepRuleReplay(Databases databases, ItemContextFactory itemContextFactory) {
+    StepRuleReplay(Databases databases, PackItemContextFactory packItemContextFactory) {
         this.databases = databases;
-        this.itemContextFactory = itemContextFactory;
+        this.packItemContextFactory = packItemContextFactory;
     }
 
     /** With the own rules that were in force before each step on the chain. */
@@ -50,15 +50,15 @@ class StepRuleReplay {
         Map<ItemEvent.Id, OwnRules> inForce = databases.readOnly(
                 brand,
                 () -> steps.stream()
-                        .collect(Collectors.toMap(ItemEvent::id, step -> itemContextFactory.ownRules(step))));
+                        .collect(Collectors.toMap(ItemEvent::id, step -> packItemContextFactory.ownRules(step))));
         return of(brand, brandParty, steps, step -> inForce.getOrDefault(step.id(), OwnRules.NONE));
     }
 
     /** One for each step, pack and group of goods, with today's values of product and lot. */
     List<Replayed> of(
             OrganisationId brand, String brandParty, List<ItemEvent> steps, Function<ItemEvent, OwnRules> own) {
-        Function<ItemEvent, ItemContextPurpose> queries = step -> new ItemContextPurpose(
-                        ItemContextPurpose.Purpose.RULES,
+        Function<ItemEvent, PackContextPurpose> queries = step -> new PackContextPurpose(
+                        PackContextPurpose.Purpose.RULES,
                         brandParty,
                         "",
                         Instant.ofEpochMilli(step.happenedAt()),
@@ -66,11 +66,11 @@ class StepRuleReplay {
                         "")
                 .withOwn(Optional.of(own.apply(step)).filter(rules -> judges(rules, step)));
         return databases.readOnly(brand, () -> {
-            Map<ItemEvent.Id, List<SimilarItemGroup>> groups = itemContextFactory.after(queries, steps);
+            Map<ItemEvent.Id, List<SimilarItemGroup>> groups = packItemContextFactory.after(queries, steps);
             return steps.stream()
                     .flatMap(step -> groups.getOrDefault(step.id(), List.of()).stream()
                             .flatMap(group -> {
-                                Set<String> markets = itemContextFactory.markets(
+                                Set<String> markets = packItemContextFactory.markets(
                                         step.toParty(), Instant.ofEpochMilli(step.happenedAt()));
                                 return group.packs().stream().map(item -> replayed(group, item, step, markets));
                             }))
@@ -89,9 +89,9 @@ class StepRuleReplay {
         };
     }
 
-    private static Replayed replayed(SimilarItemGroup group, PackItem after, ItemEvent step, Set<String> markets) {
-        ItemContext before = ContextHistoryEditor.beforeLast(
-                after.context(), ItemContextFactory.status(step.prior().status()));
+    private static Replayed replayed(SimilarItemGroup group, PackItemView after, ItemEvent step, Set<String> markets) {
+        ItemContext before = PackHistoryEditor.beforeLast(
+                after.context(), PackItemContextFactory.status(step.prior().status()));
         return new Replayed(
                 step,
                 group,

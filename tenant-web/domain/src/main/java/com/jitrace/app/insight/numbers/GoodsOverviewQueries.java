@@ -35,13 +35,13 @@ public class GoodsOverviewQueries {
     private static final int OFTEN_CHECKED_MAX = 10;
 
     /** Paging, sorting and searching a table of sums would otherwise read all goods again. */
-    private static final QueryCache.Query<Map<String, StockFigures>> GOODS =
+    private static final QueryCache.Query<Map<String, StockCounts>> GOODS =
             sumsOver(GoodsSumQueries.HOLDINGS_TABLE, DeliveryStateQueries.CONFIRMATIONS);
 
-    private static final QueryCache.Query<Map<String, StockFigures>> SALES = sumsOver(GoodsSumQueries.SALES_TABLE);
-    private static final QueryCache.Query<Map<String, StockFigures>> CHECKS = sumsOver("check_day");
+    private static final QueryCache.Query<Map<String, StockCounts>> SALES = sumsOver(GoodsSumQueries.SALES_TABLE);
+    private static final QueryCache.Query<Map<String, StockCounts>> CHECKS = sumsOver("check_day");
 
-    private record Sums(QueryCache.Query<Map<String, StockFigures>> kind, Sql query) {}
+    private record Sums(QueryCache.Query<Map<String, StockCounts>> kind, Sql query) {}
 
     /** The sums name the product only for the organisation's own goods. */
     private static final String PRODUCT_OR_BATCH = "IF(product_id = '', ref, product_id)";
@@ -88,27 +88,27 @@ public class GoodsOverviewQueries {
     }
 
     /** By region or country; "" where none is known. Goods on the way count where they left, delivered ones at their receiver. */
-    public Map<String, StockFigures> byRegion(Cut cut) {
+    public Map<String, StockCounts> byRegion(Cut cut) {
         return read(goods(this::placeOfGoods, cut), sales("place", cut), checks("place", cut)).entrySet().stream()
                 .collect(Collectors.toMap(
-                        place -> AreaHierarchy.fromChain(place.getKey()), Map.Entry::getValue, StockFigures::plus));
+                        place -> AreaHierarchy.fromChain(place.getKey()), Map.Entry::getValue, StockCounts::plus));
     }
 
     /** By party id. Goods on the way count for their receiver. */
-    public Map<String, StockFigures> byHolder(Cut cut) {
+    public Map<String, StockCounts> byHolder(Cut cut) {
         return read(
                 goods(arrivals -> Sql.of("IF(addressee = '', custodian, addressee)"), cut), sales("custodian", cut));
     }
 
     /** Sales and checks of each day that had some. */
-    public Map<LocalDate, StockFigures> byDay(Cut cut) {
+    public Map<LocalDate, StockCounts> byDay(Cut cut) {
         return read(sales("epoch_day", cut), checks("epoch_day", cut)).entrySet().stream()
                 .collect(Collectors.toMap(
                         day -> LocalDate.ofEpochDay(Long.parseLong(day.getKey())), Map.Entry::getValue));
     }
 
-    public Map<GoodsNameQueries.BatchProduct, StockFigures> byProduct(Cut cut) {
-        Map<String, StockFigures> sums = read(
+    public Map<GoodsNameQueries.BatchProduct, StockCounts> byProduct(Cut cut) {
+        Map<String, StockCounts> sums = read(
                 goods(arrivals -> Sql.of(PRODUCT_OR_BATCH), cut),
                 sales(PRODUCT_OR_BATCH, cut),
                 checks("product_id", cut));
@@ -120,7 +120,7 @@ public class GoodsOverviewQueries {
                 .collect(Collectors.toMap(
                         sum -> Objects.requireNonNull(products.get(sum.getKey())),
                         Map.Entry::getValue,
-                        StockFigures::plus));
+                        StockCounts::plus));
     }
 
     /** The brand's items with the most checks, of one product or of all (""). */
@@ -201,11 +201,11 @@ public class GoodsOverviewQueries {
     }
 
     /** A query that names each partner has about 100 KB. */
-    private static QueryCache.Query<Map<String, StockFigures>> sumsOver(String... tables) {
+    private static QueryCache.Query<Map<String, StockCounts>> sumsOver(String... tables) {
         return new QueryCache.Query<>(sums -> 100_000 + 200 * sums.size(), tables);
     }
 
-    private Map<String, StockFigures> read(Sums... all) {
+    private Map<String, StockCounts> read(Sums... all) {
         return databases.readOnly(user.required().organisation(), () -> {
             // an open page is renewed only once for a change at another web node
             cache.recheck();
@@ -215,24 +215,24 @@ public class GoodsOverviewQueries {
                                     .get(sums.kind(), sums.query().asKey(), () -> figures(sums.query()))
                                     .entrySet()
                                     .stream())
-                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, StockFigures::plus));
+                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, StockCounts::plus));
         });
     }
 
-    private Map<String, StockFigures> figures(Sql query) {
+    private Map<String, StockCounts> figures(Sql query) {
         return query
                 .list(
                         session,
                         row -> Map.entry(
                                 row.getString("name"),
-                                new StockFigures(
+                                new StockCounts(
                                         row.getLong("stock"),
                                         row.getLong("on_the_way"),
                                         row.getLong("overdue"),
                                         row.getLong("sold"),
                                         row.getLong("checks"))))
                 .stream()
-                .filter(one -> !one.getValue().equals(StockFigures.NONE))
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, StockFigures::plus));
+                .filter(one -> !one.getValue().equals(StockCounts.NONE))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, StockCounts::plus));
     }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public class CurrentUser {
     private @Nullable SecurityContext security;
     private @Nullable SignedInUser named;
-    private WorkOrigin origin = WorkOrigin.REQUEST;
+    private UserActionChannel origin = UserActionChannel.REQUEST;
 
     @Inject
     CurrentUser(SecurityContext security) {
@@ -37,12 +37,12 @@ public class CurrentUser {
     }
 
     /** Sets the user of this request context, and where the work comes from. */
-    public void actAs(SignedInUser actor, WorkOrigin from) {
+    public void actAs(SignedInUser actor, UserActionChannel from) {
         named = actor;
         origin = from;
     }
 
-    public WorkOrigin origin() {
+    public UserActionChannel origin() {
         return origin;
     }
 }

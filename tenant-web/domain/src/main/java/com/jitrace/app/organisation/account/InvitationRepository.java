@@ -3,7 +3,7 @@ package com.jitrace.app.organisation.account;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.RestoredControlLinks;
+import com.jitrace.app.organisation.tenancy.RestoredControlLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -13,7 +13,7 @@ import org.hibernate.Session;
 
 /** Reads and writes the table {@code invitation} in the open database. */
 @Dependent
-class InvitationRepository implements RestoredControlLinks {
+class InvitationRepository implements RestoredControlLinkOwner {
 
     private final Session session;
 

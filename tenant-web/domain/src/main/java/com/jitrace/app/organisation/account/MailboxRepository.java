@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.account;
 
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.RestoredControlLinks;
+import com.jitrace.app.organisation.tenancy.RestoredControlLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -10,7 +10,7 @@ import org.hibernate.Session;
 
 /** Reads and writes the table {@code mailbox} in the open database. */
 @Dependent
-public class MailboxRepository implements RestoredControlLinks {
+public class MailboxRepository implements RestoredControlLinkOwner {
 
     private final Session session;
 

@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.account;
 
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.RestoredControlLinks;
+import com.jitrace.app.organisation.tenancy.RestoredControlLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -11,7 +11,7 @@ import org.hibernate.Session;
 
 /** Reads and writes the table {@code password_link} in the open database. */
 @Dependent
-class PasswordLinkRepository implements RestoredControlLinks {
+class PasswordLinkRepository implements RestoredControlLinkOwner {
 
     private final Session session;
 

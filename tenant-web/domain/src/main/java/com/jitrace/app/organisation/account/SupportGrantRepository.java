@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.account;
 
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.RestoredControlLinks;
+import com.jitrace.app.organisation.tenancy.RestoredControlLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -10,7 +10,7 @@ import org.hibernate.Session;
 
 /** The brands' grants of support access, in the control database; a brand has one at most. */
 @Dependent
-public class SupportGrantRepository implements RestoredControlLinks {
+public class SupportGrantRepository implements RestoredControlLinkOwner {
     /** An account's version changes with its roles and its password and when it is disabled, so the grant ends with each of them. */
     private static final String IN_FORCE = """
         SELECT o.id, o.name, a.display_name, g.ends_at FROM support_grant g JOIN organisation o ON o.id = g.organisation_id

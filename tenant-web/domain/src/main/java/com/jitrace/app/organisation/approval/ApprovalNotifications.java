@@ -13,10 +13,10 @@ class ApprovalNotifications {
     @Produces
     DomainEventListener notifier(NotificationCreator notificationCreator) {
         return new Notifier("approval-notifications", notificationCreator)
-                .on(ApprovalChanged.TYPE, ApprovalChanged.class, ApprovalNotifications::message);
+                .on(ApprovalChangedEvent.TYPE, ApprovalChangedEvent.class, ApprovalNotifications::message);
     }
 
-    private static Notifier.Message message(ApprovalChanged change) {
+    private static Notifier.Message message(ApprovalChangedEvent change) {
         boolean asked = change.state() == ApprovalRequest.State.WAITING;
         String decided = change.state() == ApprovalRequest.State.APPROVED ? "approval.approved" : "approval.declined";
         NotificationRecipients to = asked

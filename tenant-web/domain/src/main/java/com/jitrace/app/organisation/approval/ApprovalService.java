@@ -140,7 +140,7 @@ public class ApprovalService {
     }
 
     void publish(ApprovalRequest request) {
-        eventPublisher.publish(new ApprovalChanged(
+        eventPublisher.publish(new ApprovalChangedEvent(
                 request.id(),
                 request.state(),
                 request.kind(),

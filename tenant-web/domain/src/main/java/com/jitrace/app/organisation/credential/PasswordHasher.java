@@ -1,6 +1,6 @@
 package com.jitrace.app.organisation.credential;
 
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.limit.MemoryWorkSlots;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
@@ -20,7 +20,7 @@ public final class PasswordHasher {
     private static final long WAIT_MILLIS_MAX = 5_000;
 
     /** Everything that computes a hash works in one of these. */
-    public static final WorkSlots SLOTS = new WorkSlots("passwords", AT_ONCE_MAX, WAIT_MILLIS_MAX);
+    public static final MemoryWorkSlots SLOTS = new MemoryWorkSlots("passwords", AT_ONCE_MAX, WAIT_MILLIS_MAX);
 
     private static final int MEMORY_KIB = 19 * 1024;
     private static final int PASSES = 2;

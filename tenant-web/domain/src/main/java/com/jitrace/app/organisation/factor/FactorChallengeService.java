@@ -15,7 +15,7 @@ public class FactorChallengeService {
     private final PasskeyVerifier passkeyVerifier;
     private final SessionAssuranceService sessionAssuranceService;
     private final SecurityLog log;
-    private final FactorCodes codes;
+    private final SecondFactorCodes secondFactorCodes;
 
     @Inject
     FactorChallengeService(
@@ -23,12 +23,12 @@ public class FactorChallengeService {
             PasskeyVerifier passkeyVerifier,
             SessionAssuranceService sessionAssuranceService,
             SecurityLog log,
-            FactorCodes codes) {
+            SecondFactorCodes secondFactorCodes) {
         this.unitOfWork = unitOfWork;
         this.passkeyVerifier = passkeyVerifier;
         this.sessionAssuranceService = sessionAssuranceService;
         this.log = log;
-        this.codes = codes;
+        this.secondFactorCodes = secondFactorCodes;
     }
 
     /** Returns the key of a text when it is refused. */
@@ -43,7 +43,7 @@ public class FactorChallengeService {
 
     /** The same for the code of an app or a recovery code. Tries count for the account from all nets together: the caller has the password. */
     public Optional<String> code(String typed) {
-        return codes.takeTry() ? settle(codes.use(typed), "factors.code-wrong") : Optional.of("password.wait");
+        return secondFactorCodes.takeTry() ? settle(secondFactorCodes.use(typed), "factors.code-wrong") : Optional.of("password.wait");
     }
 
     private Optional<String> settle(Optional<SecondFactor> shown, String refusal) {

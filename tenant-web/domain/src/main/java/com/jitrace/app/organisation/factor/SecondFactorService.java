@@ -28,7 +28,7 @@ public class SecondFactorService {
     private final PasskeyVerifier passkeyVerifier;
     private final SessionAssuranceService sessionAssuranceService;
     private final SecurityLog log;
-    private final FactorCodes codes;
+    private final SecondFactorCodes secondFactorCodes;
     private final FactorPolicyQueries factorPolicyQueries;
     private final FactorRepository factorRepository;
 
@@ -38,14 +38,14 @@ public class SecondFactorService {
             PasskeyVerifier passkeyVerifier,
             SessionAssuranceService sessionAssuranceService,
             SecurityLog log,
-            FactorCodes codes,
+            SecondFactorCodes secondFactorCodes,
             FactorPolicyQueries factorPolicyQueries,
             FactorRepository factorRepository) {
         this.unitOfWork = unitOfWork;
         this.passkeyVerifier = passkeyVerifier;
         this.sessionAssuranceService = sessionAssuranceService;
         this.log = log;
-        this.codes = codes;
+        this.secondFactorCodes = secondFactorCodes;
         this.factorPolicyQueries = factorPolicyQueries;
         this.factorRepository = factorRepository;
     }
@@ -64,7 +64,7 @@ public class SecondFactorService {
 
     /** The secret to show for an app: the one shown before, so that a wrong code needs no new scan, or a new one. */
     public String appSecret(String shownBefore) {
-        return TotpCodes.isSecret(shownBefore) ? shownBefore : codes.newAppSecret();
+        return TotpCodes.isSecret(shownBefore) ? shownBefore : secondFactorCodes.newAppSecret();
     }
 
     public Change addPasskey(String label, String answer) {
@@ -76,7 +76,7 @@ public class SecondFactorService {
 
     /** @param code shows that the app has the secret */
     public Change addApp(String label, String secret, String code) {
-        return codes.newApp(label, secret, code).map(this::add).orElseGet(() -> new NotChanged("factors.code-wrong"));
+        return secondFactorCodes.newApp(label, secret, code).map(this::add).orElseGet(() -> new NotChanged("factors.code-wrong"));
     }
 
     private Change add(SecondFactor factor) {
@@ -96,7 +96,7 @@ public class SecondFactorService {
             return changed(
                     SecurityEvent.Kind.FACTOR_ADDED,
                     factor.label(),
-                    all.isEmpty() ? codes.renewRecoveryCodes() : List.of());
+                    all.isEmpty() ? secondFactorCodes.renewRecoveryCodes() : List.of());
         });
     }
 
@@ -120,7 +120,7 @@ public class SecondFactorService {
     public Change renewRecoveryCodes() {
         return change(all -> all.isEmpty()
                 ? new NotChanged("factors.own-first")
-                : changed(SecurityEvent.Kind.RECOVERY_CODES, "", codes.renewRecoveryCodes()));
+                : changed(SecurityEvent.Kind.RECOVERY_CODES, "", secondFactorCodes.renewRecoveryCodes()));
     }
 
     /** Whether the person must sign in again before a first factor is taken. */

@@ -12,11 +12,11 @@ import java.util.List;
 public class UnconfirmedAccessFinder {
     public record Lapse(String notification, String page, AccessGrantor grantor) {}
 
-    private final Instance<LastingAccess> kinds;
+    private final Instance<LongLivedAccessKind> kinds;
     private final GrantorQueries grantorQueries;
 
     @Inject
-    UnconfirmedAccessFinder(@Any Instance<LastingAccess> kinds, GrantorQueries grantorQueries) {
+    UnconfirmedAccessFinder(@Any Instance<LongLivedAccessKind> kinds, GrantorQueries grantorQueries) {
         this.kinds = kinds;
         this.grantorQueries = grantorQueries;
     }

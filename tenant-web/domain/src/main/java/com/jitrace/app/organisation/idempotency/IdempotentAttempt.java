@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.idempotency;
 
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.LateCommit;
+import com.jitrace.app.organisation.tenancy.DeferredCommit;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.logging.Level;
@@ -20,7 +20,7 @@ public final class IdempotentAttempt implements AutoCloseable {
     private final KeyedRequest request;
     private final Clock clock;
     private final Runnable onClose;
-    private final LateCommit commit;
+    private final DeferredCommit commit;
     private final IdempotencyKeyRepository idempotencyKeyRepository;
     private boolean finished;
     private boolean overtaken;

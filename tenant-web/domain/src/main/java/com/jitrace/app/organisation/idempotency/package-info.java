@@ -4,7 +4,7 @@
  *
  * <h2>Repeated requests</h2>
  *
- * <p>An {@code Idempotency-Key} lets a client repeat a POST safely. The request runs under a {@code LateCommit}, which
+ * <p>An {@code Idempotency-Key} lets a client repeat a POST safely. The request runs under a {@code DeferredCommit}, which
  * keeps its last writing transaction open until the resource returns, and then stores the key and the response in it.
  * Nothing is reserved in advance, so a crash leaves nothing to clean up.
  *

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.MappedTable;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.UnreadableTableException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -16,7 +16,7 @@ record CheckedImportFile(ImportFileCheck check, Importer.Writer writer) {
 
     static CheckedImportFile of(
             Importer importer,
-            Table table,
+            ImportTable table,
             ColumnChoices choices,
             ImportOptions options,
             ImportFileCheck.Window window,

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.NamedColumnChoices;
 import com.jitrace.app.table.SaveResult;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -28,7 +28,7 @@ public class DirectImportService {
     private final UnitOfWork unitOfWork;
     private final ImporterRegistry importerRegistry;
     private final ImportJob importJob;
-    private final RememberedColumnChoices rememberedColumnChoices;
+    private final ColumnChoiceMemory columnChoiceMemory;
     private final FileImportRepository fileImportRepository;
 
     @Inject
@@ -36,12 +36,12 @@ public class DirectImportService {
             UnitOfWork unitOfWork,
             ImporterRegistry importerRegistry,
             ImportJob importJob,
-            RememberedColumnChoices rememberedColumnChoices,
+            ColumnChoiceMemory columnChoiceMemory,
             FileImportRepository fileImportRepository) {
         this.unitOfWork = unitOfWork;
         this.importerRegistry = importerRegistry;
         this.importJob = importJob;
-        this.rememberedColumnChoices = rememberedColumnChoices;
+        this.columnChoiceMemory = columnChoiceMemory;
         this.fileImportRepository = fileImportRepository;
     }
 
@@ -62,7 +62,7 @@ public class DirectImportService {
                 return refused(check);
             }
             if (!request.choices().matched().isEmpty()) {
-                rememberedColumnChoices.remember(
+                columnChoiceMemory.remember(
                         importerRegistry.of(request.kind()),
                         request.options(),
                         check.file().table(),
@@ -80,12 +80,12 @@ public class DirectImportService {
             FileRequest request, byte[] bytes, ImportFileCheck.Window window, ImportMemorySlot slot)
             throws UnreadableTableException {
         Importer importer = importerRegistry.of(request.kind());
-        Table table = slot.admitting(importer.read(bytes, request.options()));
+        ImportTable table = slot.admitting(importer.read(bytes, request.options()));
         if (table.rows().isEmpty() && !importer.mayBeEmpty()) {
             throw new UnreadableTableException("table.empty");
         }
-        RememberedColumnChoices.ChosenTable chosen =
-                rememberedColumnChoices.forProgram(importer, request.options(), table, request.choices());
+        ColumnChoiceMemory.ChosenTable chosen =
+                columnChoiceMemory.forProgram(importer, request.options(), table, request.choices());
         return CheckedImportFile.of(
                 importer,
                 chosen.table(),
@@ -97,7 +97,7 @@ public class DirectImportService {
     }
 
     private Imported start(FileRequest request, byte[] bytes, ImportFileCheck check) throws UnreadableTableException {
-        Table table = check.file().table();
+        ImportTable table = check.file().table();
         String content = FileImportRepository.content(table);
         String id = unitOfWork.newId();
         String job = unitOfWork.inTransaction(() -> {

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.SaveResult;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.Dependent;
@@ -34,7 +34,7 @@ class FileImportRepository {
     }
 
     /** The table as it is stored. */
-    static String content(Table table) throws UnreadableTableException {
+    static String content(ImportTable table) throws UnreadableTableException {
         String text = table.text();
         if (text.chars().mapToLong(FileImportRepository::bytesInStatement).sum() > CONTENT_BYTES_MAX) {
             throw new UnreadableTableException("table.too-much-text", CONTENT_BYTES_MAX >> 20);
@@ -82,11 +82,11 @@ class FileImportRepository {
                 .toList();
     }
 
-    Table table(String id) {
+    ImportTable table(String id) {
         String text = Sql.of("SELECT content FROM file_import WHERE id = ?", id)
                 .texts(session)
                 .getFirst();
-        return text.isEmpty() ? MappedTable.EMPTY.table() : Table.parse(text);
+        return text.isEmpty() ? MappedTable.EMPTY.table() : ImportTable.parse(text);
     }
 
     void choose(String id, ColumnChoices choices) {

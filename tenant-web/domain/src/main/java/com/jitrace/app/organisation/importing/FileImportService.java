@@ -8,7 +8,7 @@ import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportCorrections;
 import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.NamedColumnChoices;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -35,7 +35,7 @@ public class FileImportService {
     private final UnitOfWork unitOfWork;
     private final ImporterRegistry importerRegistry;
     private final ImportJob importJob;
-    private final RememberedColumnChoices rememberedColumnChoices;
+    private final ColumnChoiceMemory columnChoiceMemory;
     private final FileImportRepository fileImportRepository;
 
     @Inject
@@ -43,12 +43,12 @@ public class FileImportService {
             UnitOfWork unitOfWork,
             ImporterRegistry importerRegistry,
             ImportJob importJob,
-            RememberedColumnChoices rememberedColumnChoices,
+            ColumnChoiceMemory columnChoiceMemory,
             FileImportRepository fileImportRepository) {
         this.unitOfWork = unitOfWork;
         this.importerRegistry = importerRegistry;
         this.importJob = importJob;
-        this.rememberedColumnChoices = rememberedColumnChoices;
+        this.columnChoiceMemory = columnChoiceMemory;
         this.fileImportRepository = fileImportRepository;
     }
 
@@ -67,13 +67,13 @@ public class FileImportService {
             throws UnreadableTableException {
         Importer importer = importerRegistry.of(kind);
         try (ImportMemorySlot slot = ImportMemorySlot.forRequest()) {
-            Table table = slot.admitting(importer.read(bytes, options));
+            ImportTable table = slot.admitting(importer.read(bytes, options));
             if (table.rows().isEmpty()) {
                 throw new UnreadableTableException("table.empty");
             }
-            RememberedColumnChoices.ChosenTable chosen = named.isPresent()
-                    ? rememberedColumnChoices.forProgram(importer, options, table, named.get())
-                    : rememberedColumnChoices.forPerson(importer, options, table);
+            ColumnChoiceMemory.ChosenTable chosen = named.isPresent()
+                    ? columnChoiceMemory.forProgram(importer, options, table, named.get())
+                    : columnChoiceMemory.forPerson(importer, options, table);
             String content = FileImportRepository.content(chosen.table());
             String id = unitOfWork.newId();
             return staged(files -> {
@@ -165,7 +165,7 @@ public class FileImportService {
         }
         Importer importer = importerRegistry.of(open.get().kind());
         try (ImportMemorySlot slot = ImportMemorySlot.forRequest()) {
-            Table table = table(open.get(), slot);
+            ImportTable table = table(open.get(), slot);
             ImportCorrections corrections = changes.of(new MappedTable(
                     table,
                     importer.fields(table, open.get().options()),
@@ -231,7 +231,7 @@ public class FileImportService {
                         .<ImportResult>map(other -> ImportResult.Receipt.repeated(other, files))
                         .orElseGet(() -> new ImportResult.Refused(refusal.get())));
             }
-            rememberedColumnChoices.remember(
+            columnChoiceMemory.remember(
                     importer,
                     file.options(),
                     checked.check().file().table(),
@@ -244,7 +244,7 @@ public class FileImportService {
         }
     }
 
-    private Table table(StagedFile file, ImportMemorySlot slot) {
+    private ImportTable table(StagedFile file, ImportMemorySlot slot) {
         return slot.holding(staged(files -> files.table(file.id())));
     }
 

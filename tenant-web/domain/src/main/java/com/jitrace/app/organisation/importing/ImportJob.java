@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -74,7 +74,7 @@ public class ImportJob implements JobHandler {
     private JobResult run(JobRun run, ImportMemorySlot slot) {
         Importer importer = importerRegistry.of(run.kind());
         StagedFile file = unitOfWork.inTransaction(() -> fileOf(run, importer, fileImportRepository));
-        Table table = slot.holding(unitOfWork.inTransaction(() -> fileImportRepository.table(file.id())));
+        ImportTable table = slot.holding(unitOfWork.inTransaction(() -> fileImportRepository.table(file.id())));
         JobResult finished = new JobResult.Finished(Optional.empty(), file.id());
         if (file.stage() == StagedFile.Stage.RECORDED || table.rows().isEmpty()) {
             return finished;

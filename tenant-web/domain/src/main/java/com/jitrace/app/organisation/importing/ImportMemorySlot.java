@@ -1,8 +1,8 @@
 package com.jitrace.app.organisation.importing;
 
 import com.jitrace.app.limit.ReadMemoryBudget;
-import com.jitrace.app.limit.WorkSlots;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.limit.MemoryWorkSlots;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.TableMemorySlots;
 import com.jitrace.app.table.UnreadableTableException;
 import java.util.IntSummaryStatistics;
@@ -22,18 +22,18 @@ final class ImportMemorySlot implements AutoCloseable {
     private static final int STORING_BYTES_PER_CHARACTER = 14;
     private static final int BYTES_PER_CELL = 4;
 
-    private final WorkSlots.Slot slot;
-    private final WorkSlots.Slot memory;
+    private final MemoryWorkSlots.Slot slot;
+    private final MemoryWorkSlots.Slot memory;
     private boolean taken = true;
 
-    private ImportMemorySlot(WorkSlots.Slot slot, WorkSlots.Slot memory) {
+    private ImportMemorySlot(MemoryWorkSlots.Slot slot, MemoryWorkSlots.Slot memory) {
         this.slot = slot;
         this.memory = memory;
     }
 
     /** Throws {@link com.jitrace.app.limit.NoFreeSlotException}. */
     static ImportMemorySlot forRequest() {
-        WorkSlots.Slot slot = TableMemorySlots.SLOTS.take();
+        MemoryWorkSlots.Slot slot = TableMemorySlots.SLOTS.take();
         try {
             return new ImportMemorySlot(slot, ReadMemoryBudget.reserve(TableMemorySlots.TABLE_HEAP_BYTES));
         } catch (RuntimeException busy) {
@@ -48,7 +48,7 @@ final class ImportMemorySlot implements AutoCloseable {
     }
 
     /** For a table that has just been read: refuses it if this server's heap is too small to check and store it. */
-    Table admitting(Table table) throws UnreadableTableException {
+    ImportTable admitting(ImportTable table) throws UnreadableTableException {
         long bytes = heapBytes(table);
         if (!ReadMemoryBudget.isEnoughFor(bytes)) {
             throw new UnreadableTableException("table.small-heap", Math.ceilDiv(bytes, ReadMemoryBudget.bytes()));
@@ -56,18 +56,18 @@ final class ImportMemorySlot implements AutoCloseable {
         return holding(table, bytes);
     }
 
-    Table holding(Table table) {
+    ImportTable holding(ImportTable table) {
         return holding(table, heapBytes(table));
     }
 
-    private Table holding(Table table, long bytes) {
+    private ImportTable holding(ImportTable table, long bytes) {
         if (bytes <= SMALL_BYTES_MAX) {
             close();
         }
         return table;
     }
 
-    private static long heapBytes(Table table) {
+    private static long heapBytes(ImportTable table) {
         IntSummaryStatistics cells = Stream.concat(Stream.of(table.header()), table.rows().stream())
                 .flatMap(List::stream)
                 .mapToInt(String::length)

@@ -2,7 +2,7 @@ package com.jitrace.app.organisation.importing;
 
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -33,7 +33,7 @@ public sealed interface ImportResult {
             return new Receipt(file, true, leftOut(file, () -> files.table(file.id())), List.of());
         }
 
-        private static List<Integer> leftOut(StagedFile file, Supplier<Table> table) {
+        private static List<Integer> leftOut(StagedFile file, Supplier<ImportTable> table) {
             return file.leftOut().isEmpty() || file.stage() != StagedFile.Stage.RECORDED
                     ? List.of()
                     : file.leftOut().stream().map(table.get()::line).toList();

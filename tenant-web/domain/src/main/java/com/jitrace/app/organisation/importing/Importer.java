@@ -5,7 +5,7 @@ import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.SaveResult;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.table.VoidedRowMark;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -35,9 +35,9 @@ public interface Importer {
         return true;
     }
 
-    Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException;
+    ImportTable read(byte[] bytes, ImportOptions options) throws UnreadableTableException;
 
-    List<ImportField> fields(Table table, ImportOptions options) throws UnreadableTableException;
+    List<ImportField> fields(ImportTable table, ImportOptions options) throws UnreadableTableException;
 
     /** What keeps a row from counting, if any of its cells says it. */
     default Set<VoidedRowMark> marks(MappedTable file, ImportOptions options) {
@@ -81,7 +81,7 @@ public interface Importer {
     }
 
     /** Takes over the rows of a job that release ca2e72b4 started without a staged file. */
-    default Table adopt(CanonicalJson parameters) {
+    default ImportTable adopt(CanonicalJson parameters) {
         throw new IllegalStateException("jobs of kind " + kind() + " always name a staged file");
     }
 }

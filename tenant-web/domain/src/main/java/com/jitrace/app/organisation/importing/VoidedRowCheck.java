@@ -9,7 +9,7 @@ import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.table.RowStatus;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.VoidedCellMatcher;
 import com.jitrace.app.table.VoidedRowMark;
 import com.jitrace.app.text.LocalisableMessage;
@@ -128,7 +128,7 @@ final class VoidedRowCheck {
     private Stream<FieldRow> marked(int column, Set<VoidedRowMark> asked) {
         VoidedCellMatcher cells = new VoidedCellMatcher(file.table(), column, asked, today);
         return cells.isPossible()
-                ? file.rows().filter(row -> row.isWhole() && cells.test(Table.cell(row.cells(), column)))
+                ? file.rows().filter(row -> row.isWhole() && cells.test(ImportTable.cell(row.cells(), column)))
                 : Stream.empty();
     }
 
@@ -137,6 +137,6 @@ final class VoidedRowCheck {
     }
 
     private static String cell(FieldRow row, int column) {
-        return FieldFault.cut(Table.cell(row.cells(), column));
+        return FieldFault.cut(ImportTable.cell(row.cells(), column));
     }
 }

@@ -31,7 +31,7 @@ class JobFinisher {
 
     void publishEnd(Job job) {
         eventPublisher.publish(
-                new JobEnded(job.id(), job.kind(), job.subject(), job.state() == Job.State.FAILED, job.createdBy()));
+                new JobEndedEvent(job.id(), job.kind(), job.subject(), job.state() == Job.State.FAILED, job.createdBy()));
     }
 
     void dropFile(OrganisationId organisation, Job job) {

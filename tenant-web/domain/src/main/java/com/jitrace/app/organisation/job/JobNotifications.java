@@ -13,10 +13,10 @@ class JobNotifications {
     @Produces
     DomainEventListener notifier(NotificationCreator notificationCreator) {
         return new Notifier("job-notifications", notificationCreator)
-                .on(JobEnded.TYPE, JobEnded.class, JobNotifications::message);
+                .on(JobEndedEvent.TYPE, JobEndedEvent.class, JobNotifications::message);
     }
 
-    private static Notifier.Message message(JobEnded ended) {
+    private static Notifier.Message message(JobEndedEvent ended) {
         return NotificationRecipients.person(ended.startedBy())
                 .get(
                         ended.failed() ? "job.failed" : "job.done",

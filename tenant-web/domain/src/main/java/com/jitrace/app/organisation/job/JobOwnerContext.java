@@ -3,7 +3,7 @@ package com.jitrace.app.organisation.job;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.organisation.account.WorkOrigin;
+import com.jitrace.app.organisation.account.UserActionChannel;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.control.RequestContextController;
@@ -33,7 +33,7 @@ class JobOwnerContext {
                     .byId(job.createdBy())
                     .filter(who -> who.organisation().equals(organisation));
             owner.ifPresent(who -> {
-                user.actAs(who, WorkOrigin.ACCEPTED_JOB);
+                user.actAs(who, UserActionChannel.ACCEPTED_JOB);
                 work.accept(who);
             });
             return owner.isPresent();

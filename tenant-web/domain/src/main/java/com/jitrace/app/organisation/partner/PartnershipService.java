@@ -206,7 +206,7 @@ public class PartnershipService implements PartyFilter {
             if (state != PartnershipState.ACTIVE) {
                 partnershipRepository.setReadsCodes(List.of(party), false);
             }
-            eventPublisher.publish(new PartnershipChanged(idGenerator.next(), party, state, byPartner));
+            eventPublisher.publish(new PartnershipChangedEvent(idGenerator.next(), party, state, byPartner));
             return true;
         });
     }

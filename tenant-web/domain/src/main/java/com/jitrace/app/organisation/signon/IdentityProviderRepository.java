@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.signon;
 
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.RestoredControlLinks;
+import com.jitrace.app.organisation.tenancy.RestoredControlLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -12,7 +12,7 @@ import org.hibernate.Session;
 
 /** Reads and writes the tables {@code identity_provider} and {@code provider_grant} in the open database. */
 @Dependent
-class IdentityProviderRepository implements RestoredControlLinks {
+class IdentityProviderRepository implements RestoredControlLinkOwner {
 
     /** @param groupRoles lines like {@code ROLE=group} */
     record ProviderRow(

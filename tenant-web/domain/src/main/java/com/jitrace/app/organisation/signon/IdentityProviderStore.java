@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.grantor.GrantorQueries;
-import com.jitrace.app.organisation.grantor.LastingAccess;
+import com.jitrace.app.organisation.grantor.LongLivedAccessKind;
 import com.jitrace.app.organisation.key.SecretSealer;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 
 /** The providers of organisations and the refresh tokens of their people, in the control database; secrets are encrypted. */
 @ApplicationScoped
-class IdentityProviderStore implements LastingAccess {
+class IdentityProviderStore implements LongLivedAccessKind {
     record Setup(IdentityProvider provider, AccessGrantor grantor, long setAt) {}
 
     /** @param due whether the caller is the one to ask the provider now */

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
-import com.jitrace.app.organisation.notification.AccessWarning;
+import com.jitrace.app.organisation.notification.AccessWarningEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -34,7 +34,7 @@ class SignOnLog {
 
     void failed(OrganisationId organisation, IdentityProviderException fault) {
         if (fault.reason() == IdentityProviderException.Reason.CLIENT) {
-            AccessWarning warning = new AccessWarning(
+            AccessWarningEvent warning = new AccessWarningEvent(
                     "security.provider-client",
                     fault.detail(),
                     "/console/team.xhtml",

@@ -2,7 +2,7 @@ package com.jitrace.app.organisation.site;
 
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
-import com.jitrace.app.organisation.partner.PartnershipChanged;
+import com.jitrace.app.organisation.partner.PartnershipChangedEvent;
 import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -42,14 +42,14 @@ class ShopCopyListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(SitesChanged.TYPE, PartnershipChanged.TYPE);
+        return Set.of(SitesChangedEvent.TYPE, PartnershipChangedEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
-        if (event.type().equals(PartnershipChanged.TYPE)) {
+        if (event.type().equals(PartnershipChangedEvent.TYPE)) {
             organisationDirectory
-                    .partyById(event.as(PartnershipChanged.class).party())
+                    .partyById(event.as(PartnershipChangedEvent.class).party())
                     .ifPresent(this::copy);
         } else {
             organisationDirectory.parties(organisation, PartyScope.ACTIVE_OR_FORMER).stream()

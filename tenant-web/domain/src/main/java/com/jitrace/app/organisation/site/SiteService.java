@@ -91,7 +91,7 @@ public class SiteService {
                 .filter(site -> site.party().isEmpty())
                 .findFirst()
                 .ifPresent(own -> consoleZoneRepository.setIfUnset(TimeZones.of(own.region())));
-        eventPublisher.publish(new SitesChanged(unitOfWork.newId(), changed.size()));
+        eventPublisher.publish(new SitesChangedEvent(unitOfWork.newId(), changed.size()));
     }
 
     /** Consumers no longer see it, and its staff can no longer sell there; false when the organisation does not keep such a site. */
@@ -101,7 +101,7 @@ public class SiteService {
                 return false;
             }
             siteRepository.close(id);
-            eventPublisher.publish(new SitesChanged(unitOfWork.newId(), 1));
+            eventPublisher.publish(new SitesChangedEvent(unitOfWork.newId(), 1));
             return true;
         });
     }

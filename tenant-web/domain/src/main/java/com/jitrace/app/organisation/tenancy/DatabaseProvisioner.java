@@ -154,7 +154,7 @@ public class DatabaseProvisioner {
     }
 
     private Flyway flyway(DatabasePlacement placement, String set, String historyTable) {
-        AdministratorLogin login = servers.login(placement.server());
+        DatabaseAdminLogin login = servers.login(placement.server());
         return Flyway.configure(DatabaseProvisioner.class.getClassLoader())
                 .dataSource(login.url(placement.database()), login.user(), login.password())
                 .locations("classpath:db/" + set)
@@ -203,7 +203,7 @@ public class DatabaseProvisioner {
     }
 
     private Connection connect(int server, String database) throws SQLException {
-        AdministratorLogin login = servers.login(server);
+        DatabaseAdminLogin login = servers.login(server);
         return DriverManager.getConnection(login.url(database), login.user(), login.password());
     }
 }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /** The database servers in this web node's settings, by their numbers. The first one has the control database. */
-public record DatabaseServers(Map<Integer, AdministratorLogin> logins) {
+public record DatabaseServers(Map<Integer, DatabaseAdminLogin> logins) {
     public static final int FIRST = 1;
     public static final int SERVERS_MAX = 64;
     private static final int ANSWER_SECONDS_MAX = 5;
@@ -25,7 +25,7 @@ public record DatabaseServers(Map<Integer, AdministratorLogin> logins) {
         }
     }
 
-    AdministratorLogin login(int server) {
+    DatabaseAdminLogin login(int server) {
         return Objects.requireNonNull(logins.get(server), () -> missing(server));
     }
 

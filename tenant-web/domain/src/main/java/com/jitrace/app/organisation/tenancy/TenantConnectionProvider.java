@@ -1,6 +1,6 @@
 package com.jitrace.app.organisation.tenancy;
 
-import com.jitrace.app.organisation.tenancy.orm.ReadableMetaData;
+import com.jitrace.app.organisation.tenancy.orm.MariaDbMetadataAdapter;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -50,7 +50,7 @@ public final class TenantConnectionProvider implements MultiTenantConnectionProv
     /** Hibernate reads product and version of the server from it when it starts. */
     @Override
     public Connection getAnyConnection() throws SQLException {
-        return ReadableMetaData.of(borrow(DatabaseServers.FIRST));
+        return MariaDbMetadataAdapter.of(borrow(DatabaseServers.FIRST));
     }
 
     @Override

@@ -18,7 +18,7 @@
  *       databases are migrated on first use or in the background.
  *   <li>Database names have 26 characters, because MySQL limits role names to 32.
  *   <li>During deployment Hibernate opens a session for each persistence unit before any tenant is known.
- *       {@code NoTenantDatabase} serves these sessions.
+ *       {@code MissingTenantResolver} serves these sessions.
  *   <li>On the chain, an organisation has a separate random party id for each brand that it works for, so its id does
  *       not link its work for different brands.
  *   <li>Some data stays off the chain but must reach another organisation. Before submitting a statement, the sender

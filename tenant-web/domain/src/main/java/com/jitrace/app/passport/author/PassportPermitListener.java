@@ -2,7 +2,7 @@ package com.jitrace.app.passport.author;
 
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
-import com.jitrace.app.organisation.partner.PartnershipChanged;
+import com.jitrace.app.organisation.partner.PartnershipChangedEvent;
 import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -29,12 +29,12 @@ class PassportPermitListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(PartnershipChanged.TYPE);
+        return Set.of(PartnershipChangedEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
-        PartnershipChanged changed = event.as(PartnershipChanged.class);
+        PartnershipChangedEvent changed = event.as(PartnershipChangedEvent.class);
         return changed.state() != PartnershipState.ENDED
                 ? Result.DONE
                 : databases.inTransaction(brand, () -> {

@@ -1,6 +1,6 @@
 package com.jitrace.app.passport.author;
 
-import com.jitrace.app.organisation.tenancy.RestoredLinks;
+import com.jitrace.app.organisation.tenancy.RestoredLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -9,7 +9,7 @@ import org.hibernate.Session;
 
 /** Which fields of its passports a brand lets each partner write. */
 @Dependent
-public class PassportPermitRepository implements RestoredLinks {
+public class PassportPermitRepository implements RestoredLinkOwner {
 
     private final Session session;
 

@@ -2,7 +2,7 @@ package com.jitrace.app.passport.format;
 
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.json.JsonInput;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.TextEncoding;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.spi.PassportField;
@@ -66,7 +66,7 @@ final class PassportDocument {
                 .lookingAt();
     }
 
-    static Table read(PassportType type, byte[] bytes, String subject) throws UnreadableTableException {
+    static ImportTable read(PassportType type, byte[] bytes, String subject) throws UnreadableTableException {
         JsonObject json = parsed(bytes);
         PassportDocument document = new PassportDocument();
         document.collect("", json, "", 0);
@@ -81,7 +81,7 @@ final class PassportDocument {
                 .orElse("");
         Optional<Boolean> archived =
                 json.getString("dppStatus", "").equalsIgnoreCase("archived") ? Optional.of(true) : Optional.empty();
-        return PassportFile.ofDocument(new PassportChange(0, named, values, archived), document.unused(used));
+        return PassportImportFile.ofDocument(new PassportChange(0, named, values, archived), document.unused(used));
     }
 
     private static JsonObject parsed(byte[] bytes) throws UnreadableTableException {

@@ -3,7 +3,7 @@ package com.jitrace.app.passport.grant;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.grantor.GrantorQueries;
-import com.jitrace.app.organisation.grantor.LastingAccess;
+import com.jitrace.app.organisation.grantor.LongLivedAccessKind;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.passport.subject.PassportSubject;
@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /** Finds what an access key opens. Call it outside transactions. */
 @ApplicationScoped
-public class PassportKeyLookup implements LastingAccess {
+public class PassportKeyLookup implements LongLivedAccessKind {
     private final Databases databases;
     private final GrantorQueries grantorQueries;
     private final Clock clock;

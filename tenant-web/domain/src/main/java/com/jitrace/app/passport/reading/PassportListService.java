@@ -121,7 +121,7 @@ public class PassportListService {
                         List<PassportVersion> layers = subject.keys().stream()
                                 .flatMap(key -> Stream.ofNullable(latest.get(key)))
                                 .toList();
-                        return new OwnPassport(
+                        return new EditablePassport(
                                 brand,
                                 subject,
                                 layers,
@@ -150,7 +150,7 @@ public class PassportListService {
      * @param pack for a product without a passport; "" for the first that is on
      */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
-    public Optional<OwnPassport> find(String text, String pack) {
+    public Optional<EditablePassport> find(String text, String pack) {
         PassportAuthorFinder.FoundSubjects found = passportAuthorFinder.find(List.of(text));
         PassportAuthor author = found.author();
         return Optional.ofNullable(found.byText().get(text))
@@ -161,7 +161,7 @@ public class PassportListService {
                             .packOf(subject.productId())
                             .or(() -> draft.map(PassportDraft::pack))
                             .orElse(pack);
-                    return new OwnPassport(
+                    return new EditablePassport(
                             author,
                             subject,
                             passportVersionRepository.latest(subject.keys()),

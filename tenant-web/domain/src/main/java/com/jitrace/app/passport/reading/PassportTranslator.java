@@ -1,6 +1,6 @@
 package com.jitrace.app.passport.reading;
 
-import com.jitrace.app.extension.InstalledPacks;
+import com.jitrace.app.extension.InstalledPackRegistry;
 import com.jitrace.app.goods.translation.BrandPhraseRepository;
 import com.jitrace.app.passport.version.Passport;
 import com.jitrace.app.text.BrandTranslations;
@@ -24,18 +24,18 @@ public class PassportTranslator {
         }
     }
 
-    private final InstalledPacks packs;
+    private final InstalledPackRegistry installedPackRegistry;
     private final BrandPhraseRepository brandPhraseRepository;
 
     @Inject
-    PassportTranslator(InstalledPacks packs, BrandPhraseRepository brandPhraseRepository) {
-        this.packs = packs;
+    PassportTranslator(InstalledPackRegistry installedPackRegistry, BrandPhraseRepository brandPhraseRepository) {
+        this.installedPackRegistry = installedPackRegistry;
         this.brandPhraseRepository = brandPhraseRepository;
     }
 
     public PassportWords of(Passport passport, Language language) {
         Map<String, String> labels = new HashMap<>();
-        packs.find(passport.newest().schema().pack())
+        installedPackRegistry.find(passport.newest().schema().pack())
                 .filter(pack -> !Language.CONSOLE.contains(language))
                 .ifPresent(pack -> {
                     Map<String, String> english = new HashMap<>(Map.of("value.yes", "Yes", "value.no", "No"));

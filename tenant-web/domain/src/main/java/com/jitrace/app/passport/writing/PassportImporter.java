@@ -11,7 +11,7 @@ import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.author.PassportAuthorFinder;
 import com.jitrace.app.passport.format.PassportChange;
-import com.jitrace.app.passport.format.PassportFile;
+import com.jitrace.app.passport.format.PassportImportFile;
 import com.jitrace.app.passport.subject.PassportGranularity;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.version.PassportVersion;
@@ -23,7 +23,7 @@ import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.table.SaveResult;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.table.VoidedRowMark;
 import com.jitrace.app.text.BilingualText;
@@ -50,7 +50,7 @@ public class PassportImporter implements Importer {
     /** @param serialOnlyNames whether its serial is no value to write */
     private record SubjectRow(PassportSubject subject, FieldRow row, boolean serialOnlyNames) {
         PassportService.Located located() {
-            PassportChange change = PassportFile.changeOf(row);
+            PassportChange change = PassportImportFile.changeOf(row);
             if (serialOnlyNames) {
                 change.values().remove(PassportVersionRepository.SERIAL_FIELD);
             }
@@ -95,13 +95,13 @@ public class PassportImporter implements Importer {
     }
 
     @Override
-    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
-        return PassportFile.read(declared(options), bytes, options.text("subject"));
+    public ImportTable read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
+        return PassportImportFile.read(declared(options), bytes, options.text("subject"));
     }
 
     @Override
-    public List<ImportField> fields(Table table, ImportOptions options) throws UnreadableTableException {
-        return PassportFile.fields(declared(options));
+    public List<ImportField> fields(ImportTable table, ImportOptions options) throws UnreadableTableException {
+        return PassportImportFile.fields(declared(options));
     }
 
     @Override
@@ -111,7 +111,7 @@ public class PassportImporter implements Importer {
 
     @Override
     public Writer check(ImportFileCheck check) throws UnreadableTableException {
-        if (!PassportFile.hasValues(check.file())) {
+        if (!PassportImportFile.hasValues(check.file())) {
             throw new UnreadableTableException("passports.no-fields");
         }
         check.askAbout(ColumnHeader.CODE, ColumnHeader.SERIAL, ColumnHeader.LOT);
@@ -119,7 +119,7 @@ public class PassportImporter implements Importer {
         Language language = Language.ofStored(check.options().text("language"));
         List<FieldRow> all = check.wholeRows();
         List<String> names = all.stream()
-                .map(row -> PassportFile.subjectOf(row, check.options().text("subject")))
+                .map(row -> PassportImportFile.subjectOf(row, check.options().text("subject")))
                 .toList();
         PassportAuthorFinder.FoundSubjects found = passportAuthorFinder.find(names);
         PassportService.WriteTarget target = new PassportService.WriteTarget(found.author(), declared);
@@ -139,7 +139,7 @@ public class PassportImporter implements Importer {
         List<SubjectRow> located = new ArrayList<>();
         for (int at = 0; at < rows.size(); at++) {
             FieldRow row = rows.get(at);
-            boolean bySerial = PassportFile.isNamedBySerial(row, check.options().text("subject"));
+            boolean bySerial = PassportImportFile.isNamedBySerial(row, check.options().text("subject"));
             PassportSubject subject = found.byText().get(names.get(at));
             if (subject != null) {
                 located.add(new SubjectRow(
@@ -208,7 +208,7 @@ public class PassportImporter implements Importer {
             PassportVersionCommitter.NewVersion after,
             ImportFileCheck check) {
         PassportSubject subject = after.subject();
-        if (subject.granularity() != PassportGranularity.ITEM && PassportFile.hasCodes(check.file())) {
+        if (subject.granularity() != PassportGranularity.ITEM && PassportImportFile.hasCodes(check.file())) {
             check.note(LocalisableMessage.of(
                     "passports.row-without-code", line, (subject.productName() + " " + subject.qualifier()).strip()));
         }

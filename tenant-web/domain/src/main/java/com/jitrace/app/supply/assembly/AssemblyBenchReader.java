@@ -12,7 +12,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PartQueries;
-import com.jitrace.app.sync.readmodel.PartUse;
+import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -118,7 +118,7 @@ class AssemblyBenchReader {
             Map<String, Long> byProduct = new TreeMap<>();
 
             partQueries.partsOf(item.ref(), item.index(), INSIDE_ROWS_MAX).stream()
-                    .filter(PartUse::inside)
+                    .filter(InstalledPartRange::inside)
                     .forEach(use -> byRef.merge(use.ref(), (long) use.count(), Long::sum));
             partQueries
                     .countedIn(item.name())

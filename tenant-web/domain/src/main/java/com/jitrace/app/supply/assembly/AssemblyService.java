@@ -158,7 +158,7 @@ public class AssemblyService {
         String region = where.map(PlaceInput::region).orElse("");
         return unitOfWork.inDatabaseOf(
                 item.brand(),
-                () -> built.and(new PartRefusals(blockedPartsFactory.create(readModelQueries), unitOfWork.now(), region)
+                () -> built.and(new PartRefusalWording(blockedPartsFactory.create(readModelQueries), unitOfWork.now(), region)
                                 .of(bench))
                         .withUsed(new PartHistory(partQueries, bench).used()));
     }

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRules;
-import com.jitrace.app.goods.movement.MovementRuling;
+import com.jitrace.app.goods.movement.MovementRuleResult;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
@@ -108,7 +108,7 @@ class BenchMovementRecorder {
     }
 
     /** What the rules say of releasing the brand's own items among these by their final check. */
-    MovementRuling judgeRelease(List<String> codes) {
+    MovementRuleResult judgeRelease(List<String> codes) {
         OrganisationId self = unitOfWork.user().organisation();
         List<SelectionBrandShare> own =
                 resolver
@@ -147,7 +147,7 @@ class BenchMovementRecorder {
     private RecordingResult record(
             Act act, Optional<PlaceInput> where, List<SelectionBrandShare> shares, Supplier<RecordingResult> write) {
         OrganisationId self = unitOfWork.user().organisation();
-        MovementRuling ruling = rules.judge(self, Movement.of(Movement.Procedure.ASSEMBLY, act, where, shares));
+        MovementRuleResult ruling = rules.judge(self, Movement.of(Movement.Procedure.ASSEMBLY, act, where, shares));
         if (!ruling.refusals().isEmpty()) {
             return new RecordingResult.NotRecorded(ruling.refusals());
         }

@@ -46,11 +46,11 @@ class BillOfMaterialRepository {
 
     BillOfMaterialView bill(BillOfMaterial row) {
         List<BillOfMaterialView.Line> lines = session
-                .createQuery("from BillLine l where l.id.billId = :bill order by l.id.partId", BillLine.class)
+                .createQuery("from BillOfMaterialLine l where l.id.billId = :bill order by l.id.partId", BillOfMaterialLine.class)
                 .setParameter("bill", row.id())
                 .list()
                 .stream()
-                .map(BillLine::line)
+                .map(BillOfMaterialLine::line)
                 .toList();
         return new BillOfMaterialView(row.productId(), row.version(), lines);
     }
@@ -59,7 +59,7 @@ class BillOfMaterialRepository {
     void keep(BillOfMaterial row, BillOfMaterialView bill) {
         session.persist(row);
         session.flush();
-        bill.lines().forEach(line -> session.persist(new BillLine(row.id(), line)));
+        bill.lines().forEach(line -> session.persist(new BillOfMaterialLine(row.id(), line)));
         session.flush();
         productRepository.setShowsParts(bill.product(), bill.showsParts());
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.assembly;
 
-import com.jitrace.app.goods.movement.MovementRuling;
+import com.jitrace.app.goods.movement.MovementRuleResult;
 import com.jitrace.app.goods.outcome.MovementBlockReason;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
@@ -50,16 +50,16 @@ public class FinalCheckService {
     }
 
     /** Releases all these items or none; they are released if the result has no refusal. */
-    public MovementRuling release(List<String> codes, String words) {
+    public MovementRuleResult release(List<String> codes, String words) {
         if (codes.isEmpty() || codes.size() > AssemblyService.CODES_MAX) {
-            return MovementRuling.of(List.of(new MovementRefusal("", "assembly.check-items")));
+            return MovementRuleResult.of(List.of(new MovementRefusal("", "assembly.check-items")));
         }
         if (words.length() > AssemblyBenchStep.WORDS_CHARACTERS_MAX) {
-            return MovementRuling.of(List.of(new MovementRefusal("", "receiving.words")));
+            return MovementRuleResult.of(List.of(new MovementRefusal("", "receiving.words")));
         }
         SignedInUser who = user.required();
         AssemblySnapshot bench = assemblyBenchReader.look(codes.getFirst(), codes, List.of());
-        MovementRuling ofRules = benchMovementRecorder.judgeRelease(codes);
+        MovementRuleResult ofRules = benchMovementRecorder.judgeRelease(codes);
         return databases.inTransaction(who.organisation(), () -> {
             List<MovementRefusal> refusals = Stream.concat(
                             bench.refusals().stream().distinct(),
@@ -77,7 +77,7 @@ public class FinalCheckService {
                                         clock.millis()),
                                 item));
             }
-            return refusals.isEmpty() ? ofRules : MovementRuling.of(refusals);
+            return refusals.isEmpty() ? ofRules : MovementRuleResult.of(refusals);
         });
     }
 

@@ -7,7 +7,7 @@ import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
-import com.jitrace.app.sync.readmodel.PartUse;
+import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.chain.entry.Assemble;
@@ -65,7 +65,7 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
                 || !spare.addressee().isEmpty()) {
             return refusal(newPart, "assembly.not-here");
         }
-        return new PartRefusals(blockedPartsFactory.create(readModelQueries), now, "")
+        return new PartRefusalWording(blockedPartsFactory.create(readModelQueries), now, "")
                 .of(newPart, spare)
                 .or(() -> isInside || fits(billOfMaterialRepository)
                         ? Optional.empty()
@@ -104,9 +104,9 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
     private boolean hasAnotherRecalledPart(
             BlockedPartFinder.Factory blockedPartsFactory, PartQueries partQueries, ReadModelQueries readModelQueries) {
         BlockedPartFinder blocked = blockedPartsFactory.create(readModelQueries);
-        List<PartUse> uses = partQueries.partsOf(item.ref(), item.index(), PARTS_MAX);
+        List<InstalledPartRange> uses = partQueries.partsOf(item.ref(), item.index(), PARTS_MAX);
         return uses.size() >= PARTS_MAX
-                || uses.stream().filter(PartUse::inside).anyMatch(use -> {
+                || uses.stream().filter(InstalledPartRange::inside).anyMatch(use -> {
                     String product = readModelQueries
                             .batch(use.ref())
                             .map(CertifiedBatch::productId)

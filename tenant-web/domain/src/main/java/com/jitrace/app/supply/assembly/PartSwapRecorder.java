@@ -3,7 +3,7 @@ package com.jitrace.app.supply.assembly;
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRules;
-import com.jitrace.app.goods.movement.MovementRuling;
+import com.jitrace.app.goods.movement.MovementRuleResult;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -92,7 +92,7 @@ public class PartSwapRecorder {
         List<SelectionBrandShare> shares = Stream.of(swap.item(), swap.newPart())
                 .map(one -> new SelectionBrandShare(party, true, PartSwap.goods(one), Set.of(one.productId()), 1))
                 .toList();
-        MovementRuling ruling =
+        MovementRuleResult ruling =
                 rules.judge(brand, Movement.of(Movement.Procedure.ASSEMBLY, Act.ASSEMBLE, Optional.empty(), shares));
         return unitOfWork.inDatabaseOf(brand, () -> {
             if (outbox.onTheirWay(List.of(), PENDING_ROWS_MAX).stream()

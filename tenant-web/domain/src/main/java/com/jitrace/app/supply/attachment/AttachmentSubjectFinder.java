@@ -7,7 +7,7 @@ import com.jitrace.app.supply.part.PartRecord;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.chain.entry.Act;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -141,7 +141,7 @@ final class AttachmentSubjectFinder {
                 scope.isOwn() ? maker(number, supplier) : scope.party().id(), number);
         if (heat.number().isEmpty() || heat.number().length() > PartRecord.SERIAL_CHARACTERS_MAX) {
             throw new NotFound(field, "attachment.heat-form", PartRecord.SERIAL_CHARACTERS_MAX);
-        } else if (Table.isShortened(number)) {
+        } else if (ImportTable.isShortened(number)) {
             throw new NotFound(field, "lots.shortened", number);
         }
         return heat;

@@ -21,18 +21,18 @@ class SupplyConsentNotifications {
     DomainEventListener notifier(NotificationCreator notificationCreator, OrganisationDirectory organisationDirectory) {
         return new Notifier("supply-consent-notifications", notificationCreator)
                 .on(
-                        SupplyConsentChanged.TYPE,
-                        SupplyConsentChanged.class,
+                        SupplyConsentChangedEvent.TYPE,
+                        SupplyConsentChangedEvent.class,
                         (maker, change) -> organisationDirectory
                                 .partyById(change.party())
                                 .map(supplier -> message(change, senders(maker, supplier.organisation()))))
                 .on(
-                        SupplyRecalled.TYPE,
-                        SupplyRecalled.class,
+                        SupplyRecalledEvent.TYPE,
+                        SupplyRecalledEvent.class,
                         recall -> toMaker("supply.customer-recalled", recall.summary()));
     }
 
-    private static Notifier.Message message(SupplyConsentChanged change, NotificationRecipients senders) {
+    private static Notifier.Message message(SupplyConsentChangedEvent change, NotificationRecipients senders) {
         return switch (change.state()) {
             case REQUESTED -> toMaker("supply.consent-requested", change.summary());
             case UNCONFIRMED -> toMaker("supply.consent-unconfirmed", change.summary());

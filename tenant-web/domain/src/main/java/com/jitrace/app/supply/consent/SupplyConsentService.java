@@ -23,7 +23,7 @@ public class SupplyConsentService {
 
     /** @param approval the id of a request about it that waits for a second administrator */
     public record ListedConsent(
-            SupplyConsent consent, SupplyNames names, Optional<String> approval, boolean awaitsVoiding) {}
+            SupplyConsent consent, SupplyConsentNames names, Optional<String> approval, boolean awaitsVoiding) {}
 
     public sealed interface Outcome permits Asked, NotAsked, Unknown {}
 

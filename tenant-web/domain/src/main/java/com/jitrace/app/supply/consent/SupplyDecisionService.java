@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.consent;
 
 import com.jitrace.app.goods.supplied.SupplyLinkRepository;
-import com.jitrace.app.goods.supplied.SupplyLinksChanged;
+import com.jitrace.app.goods.supplied.SupplyLinksChangedEvent;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.approval.ApprovalHandler;
@@ -48,7 +48,7 @@ class SupplyDecisionService {
         return execute(request, consent -> {
             for (String ref : links.standingBatches(consent.getParty(), consent.getProductId())) {
                 links.voidAll(consent.getParty(), ref, unitOfWork.now());
-                eventPublisher.publish(new SupplyLinksChanged(unitOfWork.newId(), ref));
+                eventPublisher.publish(new SupplyLinksChangedEvent(unitOfWork.newId(), ref));
             }
             change(consent, SupplyConsentState.VOIDED, SecurityEvent.Kind.SUPPLY_VOIDED, request.subject());
         });
@@ -78,6 +78,6 @@ class SupplyDecisionService {
         consent.change(next, unitOfWork.now());
         log.recordInTransaction(unitOfWork.user(), kind, summary);
         eventPublisher.publish(
-                new SupplyConsentChanged(unitOfWork.newId(), consent.getId(), consent.getParty(), next, summary));
+                new SupplyConsentChangedEvent(unitOfWork.newId(), consent.getId(), consent.getParty(), next, summary));
     }
 }

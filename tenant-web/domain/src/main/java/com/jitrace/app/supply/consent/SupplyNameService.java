@@ -20,10 +20,10 @@ class SupplyNameService {
         this.productCatalogue = productCatalogue;
     }
 
-    SupplyNames of(OrganisationId maker, String party, String productId) {
+    SupplyConsentNames of(OrganisationId maker, String party, String productId) {
         Party supplier = organisationDirectory.partyById(party).orElseThrow();
         Product product = productCatalogue.find(maker, productId).orElseThrow();
-        return new SupplyNames(product.name(), product.gtin(), name(supplier.organisation()), name(supplier.tenant()));
+        return new SupplyConsentNames(product.name(), product.gtin(), name(supplier.organisation()), name(supplier.tenant()));
     }
 
     private String name(OrganisationId organisation) {

@@ -3,7 +3,7 @@ package com.jitrace.app.supply.consent;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
-import com.jitrace.app.organisation.partner.PartnershipChanged;
+import com.jitrace.app.organisation.partner.PartnershipChangedEvent;
 import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -11,7 +11,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.supply.part.ApprovedSourceChecker;
-import com.jitrace.app.supply.part.CodesGranted;
+import com.jitrace.app.supply.part.CodesGrantedEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Set;
@@ -46,14 +46,14 @@ class SupplyRequestListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(CodesGranted.TYPE, PartnershipChanged.TYPE);
+        return Set.of(CodesGrantedEvent.TYPE, PartnershipChangedEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId customer, StoredEvent event) {
-        String party = event.type().equals(CodesGranted.TYPE)
-                ? event.as(CodesGranted.class).supplier()
-                : event.as(PartnershipChanged.class).party();
+        String party = event.type().equals(CodesGrantedEvent.TYPE)
+                ? event.as(CodesGrantedEvent.class).supplier()
+                : event.as(PartnershipChangedEvent.class).party();
         organisationDirectory
                 .partyById(party)
                 .filter(supplier -> partnershipService.newestState(supplier) == PartnershipState.ACTIVE)

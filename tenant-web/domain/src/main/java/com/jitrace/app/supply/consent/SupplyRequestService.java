@@ -58,7 +58,7 @@ public class SupplyRequestService {
             SupplyConsentState first =
                     supplied || running ? SupplyConsentState.UNCONFIRMED : SupplyConsentState.REQUESTED;
             consents.add(party, productId, first, supplied, clock.millis());
-            eventPublisher.publish(new SupplyConsentChanged(id, id, party, first, summary));
+            eventPublisher.publish(new SupplyConsentChangedEvent(id, id, party, first, summary));
             return consents.lock(id).orElseThrow().getState();
         });
     }
@@ -78,7 +78,7 @@ public class SupplyRequestService {
         String summary = names.of(maker, party, productId).summary();
         databases.inTransaction(maker, () -> {
             consents.lock(id).orElseThrow().markRecalled(recalledAt);
-            eventPublisher.publish(new SupplyRecalled(id, recalledAt, summary));
+            eventPublisher.publish(new SupplyRecalledEvent(id, recalledAt, summary));
             return true;
         });
     }

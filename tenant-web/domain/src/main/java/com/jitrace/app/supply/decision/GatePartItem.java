@@ -11,7 +11,7 @@ import java.util.List;
  * @param product its part number, by product id
  * @param ref of its batch of codes
  */
-public record GatePartItem(String product, String ref, int index) implements GateArrival {
+public record GatePartItem(String product, String ref, int index) implements GateScannedGoods {
     @Override
     public Goods goods() {
         return new Goods.Loose(List.of(new BatchItems(ref, Ranges.of(index, index))));

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * @param parts number of parts inside, at any depth
  * @param troubles the first ranges of parts that must not come in, with the reasons
  */
-public record GatePartUnit(String id, int parts, List<FaultyRange> troubles) implements GateArrival {
+public record GatePartUnit(String id, int parts, List<FaultyRange> troubles) implements GateScannedGoods {
     /** Most ranges that are stored and shown. */
     public static final int TROUBLES_MAX = 20;
 

@@ -19,14 +19,14 @@ public record GateUnitDecision(GateDecision decision, List<GatePartUnit.FaultyRa
         troubles = List.copyOf(troubles);
     }
 
-    public static GateUnitDecision of(UnitFacts unit, GatePartNumbers expected) {
+    public static GateUnitDecision of(ScannedUnitFacts unit, GatePartNumbers expected) {
         Optional<GateRefusalReason> own = own(unit);
         if (own.isPresent()) {
             return new GateUnitDecision(GateDecision.because(List.of(own.get())), List.of());
         }
         List<GatePartUnit.FaultyRange> troubles = new ArrayList<>();
         Set<GateRefusalReason> all = EnumSet.noneOf(GateRefusalReason.class);
-        for (UnitFacts.Stretch stretch : unit.parts()) {
+        for (ScannedUnitFacts.Stretch stretch : unit.parts()) {
             List<GateRefusalReason> reasons =
                     GateDecision.of(loose(stretch.facts()), expected).reasons();
             if (!reasons.isEmpty()) {
@@ -37,7 +37,7 @@ public record GateUnitDecision(GateDecision decision, List<GatePartUnit.FaultyRa
         return new GateUnitDecision(GateDecision.because(all), troubles);
     }
 
-    private static Optional<GateRefusalReason> own(UnitFacts unit) {
+    private static Optional<GateRefusalReason> own(ScannedUnitFacts unit) {
         if (unit.parts().isEmpty()) {
             return Optional.of(GateRefusalReason.EMPTY_UNIT);
         }

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.dossier;
 
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -43,7 +43,7 @@ class DossierWriter {
 
     private static final long WAIT_MILLIS_MAX = 10_000;
 
-    static final WorkSlots SLOTS = new WorkSlots("dossiers", AT_ONCE_MAX, WAIT_MILLIS_MAX);
+    static final MemoryWorkSlots SLOTS = new MemoryWorkSlots("dossiers", AT_ONCE_MAX, WAIT_MILLIS_MAX);
 
     private final ChainGateway chain;
     private final Databases databases;

@@ -1,13 +1,13 @@
 package com.jitrace.app.supply.gate;
 
-import com.jitrace.app.goods.recording.GatedParts;
+import com.jitrace.app.goods.recording.GateOnlyProducts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Collection;
 
 /** Tells the recording of movements which part numbers have an open gate and can therefore be received only there. */
 @ApplicationScoped
-public class OpenGatePartLookup implements GatedParts {
+public class OpenGatePartLookup implements GateOnlyProducts {
 
     private final GatePartRepository gatePartRepository;
 

@@ -52,8 +52,8 @@ public final class BlockedPartFinder {
      *
      * @param region where it is today, or "" for each item's last place
      */
-    public PartObstacles obstacles(String product, String ref, ItemStateRun.Span items, long now, String region) {
-        return new PartObstacles(
+    public PartUsabilityCheck obstacles(String product, String ref, ItemStateRun.Span items, long now, String region) {
+        return new PartUsabilityCheck(
                 this,
                 new BlockedContentFinder(partQueries, readModelQueries, this).inside(ref, items),
                 product,

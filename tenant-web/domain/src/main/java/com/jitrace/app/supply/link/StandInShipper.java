@@ -1,14 +1,14 @@
 package com.jitrace.app.supply.link;
 
-import com.jitrace.app.goods.movement.CheckedSteps;
+import com.jitrace.app.goods.movement.ValidatedSteps;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
-import com.jitrace.app.goods.supplied.SupplyPairing;
+import com.jitrace.app.goods.supplied.SuppliedItemMapping;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -51,21 +51,21 @@ class StandInShipper {
         this.unitRepository = unitRepository;
     }
 
-    Optional<MovementRefusal> ship(SupplyShipment shipment, Party supplier, List<SupplyPairing> all) {
+    Optional<MovementRefusal> ship(SupplyShipment shipment, Party supplier, List<SuppliedItemMapping> all) {
         Optional<PlaceInput> where = Optional.of(shipment.where());
         StandInUnits units = unitOfWork.inTransaction(() ->
                 new StandInUnits(itemEventRepository, unitRepository, unitLabelRepository, unitOfWork::newId, all));
-        List<Step> steps = new ArrayList<>(units.packings(where));
-        Action ship = new Action.Ship(organisationDirectory.brandParty(supplier.tenant()), shipment.advice());
-        all.forEach(pairs -> steps.add(new Step(
+        List<MovementStep> steps = new ArrayList<>(units.packings(where));
+        StepAction ship = new StepAction.Ship(organisationDirectory.brandParty(supplier.tenant()), shipment.advice());
+        all.forEach(pairs -> steps.add(new MovementStep(
                 0,
                 ship,
                 new GoodsSelection.Range(pairs.standInRef(), 0, pairs.items().count() - 1),
                 where)));
-        CheckedSteps checked = movementService.check(steps);
+        ValidatedSteps checked = movementService.check(steps);
         return checked.refused().stream()
                 .filter(one -> one.step().act() == Act.SHIP)
-                .map(CheckedSteps.RefusedStep::refusal)
+                .map(ValidatedSteps.RefusedStep::refusal)
                 .findFirst()
                 .or(() -> movementService.record(checked, write -> {
                     if (supplyShipmentRepository.lock(shipment)) {

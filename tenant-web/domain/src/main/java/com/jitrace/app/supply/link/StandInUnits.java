@@ -1,11 +1,11 @@
 package com.jitrace.app.supply.link;
 
-import com.jitrace.app.goods.expected.ItemMap;
-import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.expected.ItemValueMap;
+import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
-import com.jitrace.app.goods.supplied.SupplyPairing;
+import com.jitrace.app.goods.supplied.SuppliedItemMapping;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -36,7 +36,7 @@ final class StandInUnits {
             UnitRepository unitRepository,
             UnitLabelRepository unitLabelRepository,
             Supplier<String> ids,
-            List<SupplyPairing> all) {
+            List<SuppliedItemMapping> all) {
 
         Function<String, Optional<NewUnit>> mirror = unit -> byOriginal.computeIfAbsent(
                 unit,
@@ -44,9 +44,9 @@ final class StandInUnits {
                         .sscc(unit)
                         .filter(label -> unitRepository.contents(unit).isEmpty())
                         .map(label -> new NewUnit(ids.get(), label, new ArrayList<>(), new TreeSet<>())));
-        for (SupplyPairing pairs : all) {
+        for (SuppliedItemMapping pairs : all) {
             int next = 0;
-            for (ItemMap.Part<String> part : unitsAtSale(itemEventRepository, pairs)) {
+            for (ItemValueMap.Part<String> part : unitsAtSale(itemEventRepository, pairs)) {
                 GoodsSelection.Range standIns =
                         new GoodsSelection.Range(pairs.standInRef(), next, next + part.count() - 1);
                 next += part.count();
@@ -61,10 +61,10 @@ final class StandInUnits {
         }
     }
 
-    private static List<ItemMap.Part<String>> unitsAtSale(
-            ItemEventRepository itemEventRepository, SupplyPairing pairs) {
+    private static List<ItemValueMap.Part<String>> unitsAtSale(
+            ItemEventRepository itemEventRepository, SuppliedItemMapping pairs) {
         BatchItems items = new BatchItems(pairs.ref(), pairs.items());
-        ItemMap<String> units = new ItemMap<>("");
+        ItemValueMap<String> units = new ItemValueMap<>("");
         itemEventRepository.near(pairs.ref(), ItemStateRun.Span.of(items), Long.MAX_VALUE).stream()
                 .filter(step -> step.act().equals(Act.SELL.written()))
                 .forEach(sale -> units.put(
@@ -77,18 +77,18 @@ final class StandInUnits {
         return all().collect(Collectors.toMap(NewUnit::id, NewUnit::label));
     }
 
-    List<Step> packings(Optional<PlaceInput> where) {
-        List<Step> steps = new ArrayList<>();
+    List<MovementStep> packings(Optional<PlaceInput> where) {
+        List<MovementStep> steps = new ArrayList<>();
         all().forEach(unit -> {
-            Action pack = new Action.Pack(unit.id(), Action.Pack.Target.NEW, Optional.empty(), false);
+            StepAction pack = new StepAction.Pack(unit.id(), StepAction.Pack.Target.NEW, Optional.empty(), false);
             if (!unit.items().isEmpty()) {
-                steps.add(new Step(0, pack, new GoodsSelection.OfRanges(unit.items()), where));
+                steps.add(new MovementStep(0, pack, new GoodsSelection.OfRanges(unit.items()), where));
             }
             if (!unit.units().isEmpty()) {
-                steps.add(new Step(0, pack, new GoodsSelection.Found(List.of(), List.copyOf(unit.units())), where));
+                steps.add(new MovementStep(0, pack, new GoodsSelection.Found(List.of(), List.copyOf(unit.units())), where));
             }
         });
-        return Step.innermostFirst(steps);
+        return MovementStep.innermostFirst(steps);
     }
 
     private Stream<NewUnit> all() {

@@ -9,7 +9,7 @@ import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.store.SerialIndex;
-import com.jitrace.app.goods.supplied.SupplyPairing;
+import com.jitrace.app.goods.supplied.SuppliedItemMapping;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.hold.BlockedContentFinder;
@@ -96,7 +96,7 @@ class SuppliedOriginalReader {
     }
 
     /** Only with their makers' consent, and once their sale is final, which proves that the sender had them. */
-    SupplierLabelAdopter.ForeignLabels labels(OrganisationId customer, SupplyPairing pairs) {
+    SupplierLabelAdopter.ForeignLabels labels(OrganisationId customer, SuppliedItemMapping pairs) {
         // the labels of bought goods are their first maker's, so each brand that had them logs the read
         CodeRevealService.RevealedCodes codes = origins.withOriginals(pairs.ref()).stream()
                 .map(batch -> codeRevealService.openForCustomer(
@@ -124,7 +124,7 @@ class SuppliedOriginalReader {
     }
 
     /** In the order of the stand-ins. */
-    List<MakersData> data(SupplyPairing pairs) {
+    List<MakersData> data(SuppliedItemMapping pairs) {
         return databases.inTransaction(batch(pairs.ref()).brand(), () -> {
             List<MakersData> all = new ArrayList<>();
             for (Ranges.Range range : pairs.items().ranges()) {

@@ -7,7 +7,7 @@ import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.supplied.SupplyLinkQueries;
-import com.jitrace.app.goods.supplied.SupplyPairing;
+import com.jitrace.app.goods.supplied.SuppliedItemMapping;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.notification.NotificationCreator;
@@ -92,7 +92,7 @@ class SupplyCanceller {
                 lines.forEach(line ->
                         supplyShipmentRepository.takeBack(line, line.pairs().standInsOf(any -> true), false));
                 recordReturn(shipment, sold);
-                eventPublisher.publish(new SupplyFailed(shipment.id(), customer, shipment.sentBy()));
+                eventPublisher.publish(new SupplyFailedEvent(shipment.id(), customer, shipment.sentBy()));
             }
             return true;
         });
@@ -112,7 +112,7 @@ class SupplyCanceller {
     /** For those of these stand-ins that are in the sender's stock again; repeatable. */
     void takeBack(
             SupplyShipment shipment, SupplyShipmentRepository.SupplyLine line, ItemSet standIns, boolean cameBack) {
-        SupplyPairing pairs = line.pairs();
+        SuppliedItemMapping pairs = line.pairs();
         BitSet back = unitOfWork
                 .inTransaction(() -> inState(
                         standIns,
@@ -145,7 +145,7 @@ class SupplyCanceller {
                 .reduce(ItemSet.NONE, ItemSet::or);
     }
 
-    private ItemSet returnedSince(SupplyPairing pairs, long time) {
+    private ItemSet returnedSince(SuppliedItemMapping pairs, long time) {
         return ItemSet.of(itemEventRepository.near(pairs.ref(), List.of(pairs.span()), Long.MAX_VALUE).stream()
                 .filter(step ->
                         step.blockTime() >= time && step.prior().status().equals(ItemState.SOLD))
@@ -193,8 +193,8 @@ class SupplyCanceller {
     static DomainEventListener notifier(NotificationCreator notificationCreator) {
         return new Notifier("supply-notifications", notificationCreator)
                 .on(
-                        SupplyFailed.TYPE,
-                        SupplyFailed.class,
+                        SupplyFailedEvent.TYPE,
+                        SupplyFailedEvent.class,
                         failed -> NotificationRecipients.person(failed.sentBy())
                                 .get("supply.failed", failed.customerName(), "/console/despatches.xhtml"));
     }

@@ -4,8 +4,8 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.supplied.SupplyLinkQueries;
-import com.jitrace.app.goods.supplied.SupplyLinksChanged;
-import com.jitrace.app.goods.supplied.SupplyPairing;
+import com.jitrace.app.goods.supplied.SupplyLinksChangedEvent;
+import com.jitrace.app.goods.supplied.SuppliedItemMapping;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -52,7 +52,7 @@ class SupplyItemLinker {
     }
 
     /** A part that the customer has sent back is held when it comes again, because its new stand-in has none of the gate's findings. */
-    Optional<MovementRefusal> link(Party supplier, List<SupplyPairing> all) {
+    Optional<MovementRefusal> link(Party supplier, List<SuppliedItemMapping> all) {
         ItemSet again = all.stream()
                 .map(pairs -> unitOfWork.inDatabaseOf(
                         suppliedOriginalReader.batch(pairs.ref()).brand(), () -> {
@@ -70,20 +70,20 @@ class SupplyItemLinker {
     }
 
     /** The rows of the customer's outbox. */
-    List<Long> issues(Party supplier, List<SupplyPairing> all) {
+    List<Long> issues(Party supplier, List<SuppliedItemMapping> all) {
         return standInIssuer.issues(
-                supplier, all.stream().map(SupplyPairing::standInRef).toList());
+                supplier, all.stream().map(SuppliedItemMapping::standInRef).toList());
     }
 
     /** For stand-ins that the chain has. Returns the rows of the sender's outbox; none if it may not register them. */
-    List<Long> register(SupplyPairing pairs, PlaceInput where) {
+    List<Long> register(SuppliedItemMapping pairs, PlaceInput where) {
         change(pairs, links -> links.markIssued(pairs));
         return standInRegistrar.register(
                 suppliedOriginalReader.batch(pairs.standInRef()), suppliedOriginalReader.data(pairs), where);
     }
 
     void unlink(Party supplier, SupplyShipmentRepository.SupplyLine line) {
-        SupplyPairing pairs = line.pairs();
+        SuppliedItemMapping pairs = line.pairs();
         change(pairs, links -> links.storeTakenBack(pairs, line.cameBack()));
         standInIssuer.cancel(supplier, pairs.standInRef(), pairs.takenBack());
         unitOfWork.inDatabaseOf(supplier.organisation(), () -> {
@@ -92,10 +92,10 @@ class SupplyItemLinker {
         });
     }
 
-    private void change(SupplyPairing pairs, Consumer<SupplyLinkQueries> change) {
+    private void change(SuppliedItemMapping pairs, Consumer<SupplyLinkQueries> change) {
         unitOfWork.inDatabaseOf(suppliedOriginalReader.batch(pairs.ref()).brand(), () -> {
             change.accept(supplyLinkQueries);
-            eventPublisher.publish(new SupplyLinksChanged(unitOfWork.newId(), pairs.ref()));
+            eventPublisher.publish(new SupplyLinksChangedEvent(unitOfWork.newId(), pairs.ref()));
             return true;
         });
     }

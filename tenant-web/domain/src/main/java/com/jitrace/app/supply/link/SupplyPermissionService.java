@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.link;
 
 import com.jitrace.app.goods.code.IssuedBatch;
-import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.partner.PartnershipState;
@@ -36,7 +36,7 @@ class SupplyPermissionService {
         this.requests = requests;
     }
 
-    Party supplier(Action.Supply supply) {
+    Party supplier(StepAction.Supply supply) {
         return organisationDirectory.partyById(supply.party()).orElseThrow();
     }
 

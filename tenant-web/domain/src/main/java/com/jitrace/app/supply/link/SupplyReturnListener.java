@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.projection.EntryCertified;
+import com.jitrace.app.sync.projection.EntryCertifiedEvent;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.Act;
@@ -66,7 +66,7 @@ class SupplyReturnListener implements DomainEventListener {
 
     @Override
     public Result handle(OrganisationId sender, StoredEvent event) {
-        EntryCertified entry = event.as(EntryCertified.class);
+        EntryCertifiedEvent entry = event.as(EntryCertifiedEvent.class);
         if (!mayConcern(sender, List.of(event))) {
             return Result.DONE;
         } else if (databases.readOnly(sender, readModelQueries::cursor).height() < entry.height()) {

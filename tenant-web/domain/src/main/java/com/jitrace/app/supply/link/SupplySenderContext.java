@@ -3,7 +3,7 @@ package com.jitrace.app.supply.link;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.organisation.account.WorkOrigin;
+import com.jitrace.app.organisation.account.UserActionChannel;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -44,7 +44,7 @@ class SupplySenderContext {
                             shipment.sentByName(),
                             sender.name(),
                             Set.of(Role.SUPPLIER)),
-                    WorkOrigin.ACCEPTED_JOB);
+                    UserActionChannel.ACCEPTED_JOB);
             return work.get();
         } finally {
             if (opened) {

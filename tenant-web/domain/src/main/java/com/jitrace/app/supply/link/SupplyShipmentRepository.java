@@ -3,7 +3,7 @@ package com.jitrace.app.supply.link;
 import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.supplied.SupplyLinkRepository;
-import com.jitrace.app.goods.supplied.SupplyPairing;
+import com.jitrace.app.goods.supplied.SuppliedItemMapping;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.link.SupplyShipment.SupplyStage;
 import com.jitrace.app.supply.part.PartRecordEntry;
@@ -35,7 +35,7 @@ public class SupplyShipmentRepository {
     public static final Sql OPEN_COUNT = Sql.of("(SELECT COUNT(*) FROM supply_shipment WHERE ?)", IS_OPEN);
 
     /** @param cameBack whether the customer has sent any back */
-    record SupplyLine(long id, String shipment, SupplyPairing pairs, boolean cameBack) {}
+    record SupplyLine(long id, String shipment, SuppliedItemMapping pairs, boolean cameBack) {}
 
     private final Session session;
 
@@ -48,7 +48,7 @@ public class SupplyShipmentRepository {
     public ItemSet asOwn(ItemSet items) {
         ItemSet own = items;
         for (SupplyLine line : ofStandIns(items.refs())) {
-            SupplyPairing pairs = line.pairs();
+            SuppliedItemMapping pairs = line.pairs();
             BitSet standIns = items.indices(pairs.standInRef());
             own = own.without(ItemSet.of(pairs.standInRef(), standIns))
                     .or(ItemSet.of(pairs.ref(), pairs.originalsOf(standIns)));

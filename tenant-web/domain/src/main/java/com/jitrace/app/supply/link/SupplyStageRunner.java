@@ -3,7 +3,7 @@ package com.jitrace.app.supply.link;
 import com.jitrace.app.goods.code.BatchRefGenerator;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.selection.ItemSet;
-import com.jitrace.app.goods.supplied.SupplyPairing;
+import com.jitrace.app.goods.supplied.SuppliedItemMapping;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.link.SupplyShipment.SupplyStage;
@@ -73,7 +73,7 @@ class SupplyStageRunner {
     private Optional<MovementRefusal> nextStage(SupplyShipment shipment, Party supplier) {
         List<SupplyShipmentRepository.SupplyLine> lines =
                 unitOfWork.inTransaction(() -> supplyShipmentRepository.linesOf(shipment));
-        List<SupplyPairing> all =
+        List<SuppliedItemMapping> all =
                 lines.stream().map(SupplyShipmentRepository.SupplyLine::pairs).toList();
         return switch (shipment.stage()) {
             case SELLING -> takenBack(all).or(() -> nameStandIns(shipment, lines));
@@ -86,8 +86,8 @@ class SupplyStageRunner {
     }
 
     /** The codes leave here, so the rights are checked once more. */
-    private Optional<MovementRefusal> link(SupplyShipment shipment, Party supplier, List<SupplyPairing> all) {
-        List<String> batches = all.stream().map(SupplyPairing::ref).toList();
+    private Optional<MovementRefusal> link(SupplyShipment shipment, Party supplier, List<SuppliedItemMapping> all) {
+        List<String> batches = all.stream().map(SuppliedItemMapping::ref).toList();
         return permissions
                 .partnershipRefusal(supplier)
                 .or(() ->
@@ -100,7 +100,7 @@ class SupplyStageRunner {
     }
 
     /** Until the items are linked, their sale can be corrected like any other. */
-    private Optional<MovementRefusal> takenBack(List<SupplyPairing> all) {
+    private Optional<MovementRefusal> takenBack(List<SuppliedItemMapping> all) {
         ItemSet items = ItemSet.ofItems(all.stream()
                 .map(pairs -> new BatchItems(pairs.ref(), pairs.items()))
                 .toList());
@@ -124,9 +124,9 @@ class SupplyStageRunner {
         });
     }
 
-    private Optional<MovementRefusal> register(SupplyShipment shipment, List<SupplyPairing> all) {
+    private Optional<MovementRefusal> register(SupplyShipment shipment, List<SuppliedItemMapping> all) {
         List<Long> rows = new ArrayList<>();
-        for (SupplyPairing pairs : all) {
+        for (SuppliedItemMapping pairs : all) {
             if (!rows.addAll(supplyItemLinker.register(pairs, shipment.where()))) {
                 return Optional.of(new MovementRefusal("", "part.not-authorised-now"));
             }

@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.link;
 
 import com.jitrace.app.goods.expected.ItemListJoiner;
-import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.movement.step.ManufacturerSupplies;
+import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.ManufacturerSupplyPort;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.AuthorisationChooser;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /** Checks the customer's side of a supply and the maker's consent before the goods are sold, and stores it for {@link SupplyWorker}. */
 @ApplicationScoped
-class SupplyStarter implements ManufacturerSupplies {
+class SupplyStarter implements ManufacturerSupplyPort {
     private final UnitOfWork unitOfWork;
     private final SupplyPermissionService permissions;
     private final ApprovedSourceChecker approvedSourceChecker;
@@ -62,7 +62,7 @@ class SupplyStarter implements ManufacturerSupplies {
     }
 
     @Override
-    public List<MovementRefusal> refusals(Action.Supply supply, PlaceInput where, List<BatchItems> items) {
+    public List<MovementRefusal> refusals(StepAction.Supply supply, PlaceInput where, List<BatchItems> items) {
         Party supplier = permissions.supplier(supply);
         Optional<MovementRefusal> noPartnership = permissions.partnershipRefusal(supplier);
         if (noPartnership.isPresent()) {
@@ -112,7 +112,7 @@ class SupplyStarter implements ManufacturerSupplies {
     }
 
     @Override
-    public void begin(Action.Supply supply, PlaceInput where, List<BatchItems> items, List<Long> sale) {
+    public void begin(StepAction.Supply supply, PlaceInput where, List<BatchItems> items, List<Long> sale) {
         SignedInUser who = unitOfWork.user();
         supplyShipmentRepository.add(
                 new SupplyShipment(

@@ -63,7 +63,7 @@ public class AllotmentLookup {
     /** Codes drawn from the allotment, without orders that were given up or refused by the chain. */
     long drawn(CodeAllotment allotment) {
         return reserving.held(partDrawRepository.draws(allotment).stream()
-                .map(DrawnBatch::ref)
+                .map(SupplierCodeBatch::ref)
                 .toList());
     }
 
@@ -89,7 +89,7 @@ public class AllotmentLookup {
                 allotment.hasMarks());
     }
 
-    SupplierPartService.Drawn batch(Party party, CodeAllotment allotment, DrawnBatch draw) {
+    SupplierPartService.Drawn batch(Party party, CodeAllotment allotment, SupplierCodeBatch draw) {
         CodeBatch batch = codeBatchRepository.find(draw.ref()).orElse(null);
         return new SupplierPartService.Drawn(
                 party.id(),

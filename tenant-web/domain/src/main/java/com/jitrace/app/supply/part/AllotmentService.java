@@ -106,7 +106,7 @@ public class AllotmentService {
             allotmentLookup.lock();
             Outcome outcome = grant(who, new Wish(party, product, codes, gtins, marks));
             if (outcome instanceof Granted granted && granted.granted() > granted.drawn()) {
-                eventPublisher.publish(new CodesGranted(unitOfWork.newId(), party, product, codes));
+                eventPublisher.publish(new CodesGrantedEvent(unitOfWork.newId(), party, product, codes));
             }
             return outcome;
         });

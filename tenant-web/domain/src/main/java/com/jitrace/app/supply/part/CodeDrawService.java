@@ -134,9 +134,9 @@ public class CodeDrawService {
                         not.code().equals("order.licence") ? "part.draw-licence" : not.code(), not.argument());
             }
             partDrawRepository.insert(
-                    new DrawnBatch(ref, allotment.get().id(), count, who.accountId(), unitOfWork.now()));
+                    new SupplierCodeBatch(ref, allotment.get().id(), count, who.accountId(), unitOfWork.now()));
             eventPublisher.publish(
-                    new CodesDrawn(ref, who.organisationName(), granter.get().accountId()));
+                    new CodesDrawnEvent(ref, who.organisationName(), granter.get().accountId()));
             return new Drawn(ref);
         });
     }
@@ -161,7 +161,7 @@ public class CodeDrawService {
     }
 
     private Fetch fetch(SignedInUser who, Party party, String ref, BaseUrl address) {
-        DrawnBatch draw = partDrawRepository.lock(ref).orElse(null);
+        SupplierCodeBatch draw = partDrawRepository.lock(ref).orElse(null);
         Optional<CodeAllotment> mine = partAllotmentRepository.ofParty(party.id()).stream()
                 .filter(allotment -> draw != null && allotment.id().equals(draw.allotmentId()))
                 .findAny();

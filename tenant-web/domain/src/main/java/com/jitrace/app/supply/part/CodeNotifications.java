@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.notification.NotificationCreator;
 import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.sync.projection.EntryCertified;
+import com.jitrace.app.sync.projection.EntryCertifiedEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -28,7 +28,7 @@ class CodeNotifications {
         return new Notifier("part-code-notifications", notificationCreator)
                 .on(
                         "entry.issue",
-                        EntryCertified.class,
+                        EntryCertifiedEvent.class,
                         (manufacturer, issue) ->
                                 databases
                                         .readOnly(manufacturer, () -> partDrawRepository.drawerOf(issue.subject()))
@@ -37,13 +37,13 @@ class CodeNotifications {
                                         .map(supplier -> new NotificationRecipients.AtSupplier(supplier)
                                                 .get("part.ready", issue.subject(), "/console/supplies.xhtml")))
                 .on(
-                        CodesDrawn.TYPE,
-                        CodesDrawn.class,
+                        CodesDrawnEvent.TYPE,
+                        CodesDrawnEvent.class,
                         drawn -> NotificationRecipients.person(drawn.grantedBy())
                                 .get("part.drawn", drawn.supplierName() + " " + drawn.batch(), "/console/parts.xhtml"))
                 .on(
-                        CodesGranted.TYPE,
-                        CodesGranted.class,
+                        CodesGrantedEvent.TYPE,
+                        CodesGrantedEvent.class,
                         (manufacturer, granted) -> productCatalogue
                                 .find(manufacturer, granted.product())
                                 .map(product -> new NotificationRecipients.AtSupplier(granted.supplier())

@@ -74,7 +74,7 @@ public final class GatePartRecordQueries {
                         : Hash.over((row.authorParty() + " " + row.lot()).getBytes(StandardCharsets.UTF_8))
                                 .hex()
                                 .substring(0, LOT_ID_DIGITS),
-                EnteredBy.of(content).map(any -> row.authorParty()),
+                PartRecordOrigin.of(content).map(any -> row.authorParty()),
                 deviations(PartRecord.read(content, opened)));
     }
 

@@ -19,16 +19,16 @@ public class PartDrawRepository {
         this.session = session;
     }
 
-    public List<DrawnBatch> draws(CodeAllotment allotment) {
+    public List<SupplierCodeBatch> draws(CodeAllotment allotment) {
         return session.createQuery(
-                        "from DrawnBatch d where d.allotmentId = :allotment order by d.drawnAt desc", DrawnBatch.class)
+                        "from SupplierCodeBatch d where d.allotmentId = :allotment order by d.drawnAt desc", SupplierCodeBatch.class)
                 .setParameter("allotment", allotment.id())
                 .list();
     }
 
     /** Counts a batch that the manufacturer has issued for the supplier; under {@link #lock}. */
     public void addDraw(CodeAllotment allotment, String ref, int count, String account, long now) {
-        session.persist(new DrawnBatch(ref, allotment.id(), count, account, now));
+        session.persist(new SupplierCodeBatch(ref, allotment.id(), count, account, now));
     }
 
     /** A query for the supplier that has drawn the batch in this column. */
@@ -57,16 +57,16 @@ public class PartDrawRepository {
         return drawerOf(Sql.of("?", subject)).texts(session);
     }
 
-    void insert(DrawnBatch draw) {
+    void insert(SupplierCodeBatch draw) {
         session.persist(draw);
     }
 
-    Optional<DrawnBatch> lock(String id) {
-        return RowLocks.lock(session, DrawnBatch.class, id);
+    Optional<SupplierCodeBatch> lock(String id) {
+        return RowLocks.lock(session, SupplierCodeBatch.class, id);
     }
 
-    Optional<DrawnBatch> find(String id) {
-        return Optional.ofNullable(session.find(DrawnBatch.class, id));
+    Optional<SupplierCodeBatch> find(String id) {
+        return Optional.ofNullable(session.find(SupplierCodeBatch.class, id));
     }
 
     void flush() {

@@ -113,7 +113,7 @@ public record PartRecord(
         return commit(demanded, salts, CanonicalJson.EMPTY);
     }
 
-    /** The same with the further fields of {@link EnteredBy}. */
+    /** The same with the further fields of {@link PartRecordOrigin}. */
     public Committed commit(Specification demanded, Supplier<byte[]> salts, CanonicalJson further) {
         List<Seal> seals = new ArrayList<>();
         List<Json> rows = new ArrayList<>();

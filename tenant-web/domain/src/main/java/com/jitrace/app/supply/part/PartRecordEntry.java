@@ -96,8 +96,8 @@ public class PartRecordEntry {
     }
 
     /** Present if the customer has signed it for its supplier. */
-    public Optional<EnteredBy> entered() {
-        return EnteredBy.of(content());
+    public Optional<PartRecordOrigin> entered() {
+        return PartRecordOrigin.of(content());
     }
 
     /** For a record that was stored before its entry could be sent. */

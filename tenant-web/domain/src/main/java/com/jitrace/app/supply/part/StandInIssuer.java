@@ -103,7 +103,7 @@ public class StandInIssuer {
                             List.of(new MovementRefusal("", fault.why().key())
                                     .withArguments(fault.why().arguments().toArray())));
                 });
-        partDrawRepository.insert(new DrawnBatch(
+        partDrawRepository.insert(new SupplierCodeBatch(
                         labels.ref(),
                         allotment.id(),
                         labels.texts().size(),

@@ -125,7 +125,7 @@ public class SupplierPartService {
                                 party.tenant(),
                                 () -> partAllotmentRepository.ofParty(party.id()).stream()
                                         .flatMap(allotment -> partDrawRepository.draws(allotment).stream()
-                                                .filter(DrawnBatch::isPrinted)
+                                                .filter(SupplierCodeBatch::isPrinted)
                                                 .map(draw -> allotmentLookup.batch(party, allotment, draw)))
                                         .toList())
                         .stream())

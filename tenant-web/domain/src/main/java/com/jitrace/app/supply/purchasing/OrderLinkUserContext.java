@@ -3,7 +3,7 @@ package com.jitrace.app.supply.purchasing;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.organisation.account.WorkOrigin;
+import com.jitrace.app.organisation.account.UserActionChannel;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.tenancy.Organisation;
@@ -53,6 +53,6 @@ class OrderLinkUserContext {
     void actFor(Organisation brand, String accountId) {
         user.actAs(
                 new SignedInUser(accountId, brand.id().value(), "", brand.name(), Set.of(Role.BRAND_USER)),
-                WorkOrigin.REQUEST);
+                UserActionChannel.REQUEST);
     }
 }

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.notification.NotificationCreator;
 import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
-import com.jitrace.app.supply.registration.SupplierSheetReceived;
+import com.jitrace.app.supply.registration.SupplierSheetReceivedEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
@@ -16,26 +16,26 @@ class OrderNotifications {
     DomainEventListener notifier(NotificationCreator notificationCreator) {
         return new Notifier("part-order-notifications", notificationCreator)
                 .on(
-                        PartOrderPlaced.TYPE,
-                        PartOrderPlaced.class,
+                        PartOrderPlacedEvent.TYPE,
+                        PartOrderPlacedEvent.class,
                         order -> new NotificationRecipients.AtSupplier(order.supplier())
                                 .get("part.ordered", order.number(), "/console/deliveries.xhtml"))
                 .on(
-                        SupplierSheetReceived.TYPE,
-                        SupplierSheetReceived.class,
+                        SupplierSheetReceivedEvent.TYPE,
+                        SupplierSheetReceivedEvent.class,
                         sheet -> NotificationRecipients.roles(Role.BRAND_ADMIN, Role.BRAND_USER)
                                 .get(
                                         "part.sheet-received",
                                         sheet.supplierName() + " · " + sheet.order(),
                                         "/console/suppliers.xhtml"))
                 .on(
-                        PartOrderCancelled.TYPE,
-                        PartOrderCancelled.class,
+                        PartOrderCancelledEvent.TYPE,
+                        PartOrderCancelledEvent.class,
                         order -> new NotificationRecipients.AtSupplier(order.supplier())
                                 .get("part.order-cancelled", order.number(), "/console/deliveries.xhtml"))
                 .on(
-                        PartOrderPromised.TYPE,
-                        PartOrderPromised.class,
+                        PartOrderPromisedEvent.TYPE,
+                        PartOrderPromisedEvent.class,
                         promise -> NotificationRecipients.person(promise.orderedBy())
                                 .get(
                                         promise.late() ? "part.promised-late" : "part.promised",

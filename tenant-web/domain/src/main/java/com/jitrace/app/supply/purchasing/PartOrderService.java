@@ -72,7 +72,7 @@ public class PartOrderService {
                 return Outcome.NUMBER_TAKEN;
             }
             partOrderRepository.insert(key, pieces, due, who.accountId(), work.now());
-            eventPublisher.publish(new PartOrderPlaced(
+            eventPublisher.publish(new PartOrderPlacedEvent(
                     work.newId(), key.party(), key.product(), key.number(), pieces, due.toString()));
             return Outcome.DONE;
         });
@@ -85,7 +85,7 @@ public class PartOrderService {
                 return Outcome.NOT_OPEN;
             }
             partOrderRepository.cancel(key, work.now());
-            eventPublisher.publish(new PartOrderCancelled(work.newId(), key.party(), key.product(), key.number()));
+            eventPublisher.publish(new PartOrderCancelledEvent(work.newId(), key.party(), key.product(), key.number()));
             return Outcome.DONE;
         });
     }
@@ -106,7 +106,7 @@ public class PartOrderService {
                     boolean late = find(key).orElseThrow().isPromisedLate();
                     partOrderRepository
                             .orderedBy(key)
-                            .forEach(account -> eventPublisher.publish(new PartOrderPromised(
+                            .forEach(account -> eventPublisher.publish(new PartOrderPromisedEvent(
                                     work.newId(), supplierName, key.number(), day.toString(), late, account)));
                     return List.of(Outcome.DONE);
                 })

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.purchasing;
 
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.ReceiveGoods;
+import com.jitrace.app.goods.movement.command.ReceiveGoodsCommand;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
@@ -50,6 +50,6 @@ public class PartReturnService {
                 supplierCustomerService.each(customer -> returnedPartQueries.returnedItems(customer, parcel));
         return parts.isEmpty()
                 ? new RecordingResult.NotRecorded(List.of(new MovementRefusal("", "purchasing.no-parcel")))
-                : movementService.record(new ReceiveGoods(new GoodsSelection.OfRanges(parts), where));
+                : movementService.record(new ReceiveGoodsCommand(new GoodsSelection.OfRanges(parts), where));
     }
 }

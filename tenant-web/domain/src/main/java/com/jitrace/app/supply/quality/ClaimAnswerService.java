@@ -91,7 +91,7 @@ public class ClaimAnswerService {
                     }
                     QualityClaim claim = open.get();
                     claim.answer(accepted, words.strip(), who.displayName(), clock.instant());
-                    eventPublisher.publish(new ClaimAnswered(
+                    eventPublisher.publish(new ClaimAnsweredEvent(
                             id, claim.getNoticeId(), who.organisationName(), accepted, claim.getSentBy()));
                     return List.of(Outcome.ANSWERED);
                 })

@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.consent.SupplyRequestService;
 import com.jitrace.app.supply.link.SupplyOriginService;
 import com.jitrace.app.supply.recall.RecallCoverage;
-import com.jitrace.app.sync.projection.EntryCertified;
+import com.jitrace.app.sync.projection.EntryCertifiedEvent;
 import com.jitrace.app.sync.projection.Projector;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -52,7 +52,7 @@ class CustomerRecallListener implements DomainEventListener {
 
     @Override
     public Result handle(OrganisationId customer, StoredEvent event) {
-        EntryCertified entry = event.as(EntryCertified.class);
+        EntryCertifiedEvent entry = event.as(EntryCertifiedEvent.class);
         if (organisationDirectory
                 .ownParty(customer)
                 .filter(own -> own.id().equals(entry.author()))

@@ -60,8 +60,8 @@ public class CustomerWarningService {
                         return new NoticeHandlingService.NotDone(otherwise);
                     }
                     notice.tellCustomers(words);
-                    eventPublisher.publish(new NoticeChanged(
-                            unitOfWork.newId(), id, notice.about(), NoticeChanged.Change.CUSTOMERS_TOLD));
+                    eventPublisher.publish(new NoticeChangedEvent(
+                            unitOfWork.newId(), id, notice.about(), NoticeChangedEvent.Change.CUSTOMERS_TOLD));
                     return new NoticeHandlingService.Done(notice.state(), List.of());
                 })
                 .orElseGet(NoticeHandlingService.Unknown::new));

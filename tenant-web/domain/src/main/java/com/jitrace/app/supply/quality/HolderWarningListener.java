@@ -10,10 +10,10 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.supply.hold.HoldChanged;
+import com.jitrace.app.supply.hold.HoldChangedEvent;
 import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.supply.trace.WhereUsedFinder;
-import com.jitrace.app.sync.projection.EntryCertified;
+import com.jitrace.app.sync.projection.EntryCertifiedEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -56,20 +56,20 @@ class HolderWarningListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(NoticeReceived.TYPE, NoticeChanged.TYPE, HoldChanged.TYPE, "entry.recall");
+        return Set.of(NoticeReceivedEvent.TYPE, NoticeChangedEvent.TYPE, HoldChangedEvent.TYPE, "entry.recall");
     }
 
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
         switch (event.type()) {
-            case NoticeReceived.TYPE ->
-                warnOfNotice(brand, event.as(NoticeReceived.class).notice(), event);
-            case NoticeChanged.TYPE ->
-                Optional.of(event.as(NoticeChanged.class))
-                        .filter(one -> one.change() == NoticeChanged.Change.WRITTEN)
+            case NoticeReceivedEvent.TYPE ->
+                warnOfNotice(brand, event.as(NoticeReceivedEvent.class).notice(), event);
+            case NoticeChangedEvent.TYPE ->
+                Optional.of(event.as(NoticeChangedEvent.class))
+                        .filter(one -> one.change() == NoticeChangedEvent.Change.WRITTEN)
                         .ifPresent(one -> warnOfNotice(brand, one.notice(), event));
-            case HoldChanged.TYPE ->
-                Optional.of(event.as(HoldChanged.class))
+            case HoldChangedEvent.TYPE ->
+                Optional.of(event.as(HoldChangedEvent.class))
                         .filter(one -> !one.lifted())
                         .ifPresent(one -> warn(
                                 brand,
@@ -77,7 +77,7 @@ class HolderWarningListener implements DomainEventListener {
                                 "quality.held-inside",
                                 "",
                                 event));
-            default -> warnOfRecalls(brand, event.as(EntryCertified.class).blockTime(), event);
+            default -> warnOfRecalls(brand, event.as(EntryCertifiedEvent.class).blockTime(), event);
         }
         return Result.DONE;
     }

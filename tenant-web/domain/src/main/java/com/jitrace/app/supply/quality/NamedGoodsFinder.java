@@ -25,7 +25,7 @@ import java.util.Set;
 class NamedGoodsFinder {
     sealed interface Search permits Found, Several, Nothing {}
 
-    record Found(NoticeGoods goods) implements Search {}
+    record Found(QualityNoticeGoods goods) implements Search {}
 
     /** Several lots have this number. */
     record Several() implements Search {}
@@ -65,12 +65,12 @@ class NamedGoodsFinder {
             if (severalLots(records, makers) || lot && !records.isEmpty()) {
                 return new Several();
             }
-            NoticeGoods named = origin.map(found -> new NoticeGoods(found.lot(), found.items()))
+            QualityNoticeGoods named = origin.map(found -> new QualityNoticeGoods(found.lot(), found.items()))
                     .or(() -> records.isEmpty() ? range(text) : Optional.empty())
                     .or(() -> noticeGoodsQueries.batch(text))
-                    .orElseGet(() -> new NoticeGoods(
+                    .orElseGet(() -> new QualityNoticeGoods(
                             "", records.stream().map(NamedGoodsFinder::items).toList()));
-            NoticeGoods goods = named.within(named.items().stream()
+            QualityNoticeGoods goods = named.within(named.items().stream()
                     .flatMap(some -> own(some, makers).stream())
                     .toList());
             boolean known =
@@ -97,12 +97,12 @@ class NamedGoodsFinder {
         return new TraceOrigin.Stretch(of.ref(), new ItemStateRun.Span(of.first(), of.last()));
     }
 
-    private static Optional<NoticeGoods> range(String text) {
+    private static Optional<QualityNoticeGoods> range(String text) {
         return ItemNumberRange.read(text).map(items -> stretch(items.ref(), items.first(), items.last()));
     }
 
-    static NoticeGoods stretch(String ref, int first, int last) {
-        return new NoticeGoods("", List.of(new TraceOrigin.Stretch(ref, new ItemStateRun.Span(first, last))));
+    static QualityNoticeGoods stretch(String ref, int first, int last) {
+        return new QualityNoticeGoods("", List.of(new TraceOrigin.Stretch(ref, new ItemStateRun.Span(first, last))));
     }
 
     private List<TraceOrigin.Stretch> own(TraceOrigin.Stretch some, Set<String> makers) {

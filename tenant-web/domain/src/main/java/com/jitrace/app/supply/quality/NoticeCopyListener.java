@@ -50,12 +50,12 @@ class NoticeCopyListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(NoticeGiven.TYPE);
+        return Set.of(NoticeGivenEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
-        NoticeGiven given = event.as(NoticeGiven.class);
+        NoticeGivenEvent given = event.as(NoticeGivenEvent.class);
         if (!copy(organisation, databases.inTransaction(organisation, () -> qualityNoticeRepository.message(given)))) {
             return Result.TRY_LATER;
         }
@@ -89,7 +89,7 @@ class NoticeCopyListener implements DomainEventListener {
                 QualityNotice copy = message.notice().told(delivery.id(), delivery.party(), clock.millis());
                 qualityNoticeRepository.insert(copy);
                 qualityNoticeRepository.keep(copy, "", message.items(), 0);
-                eventPublisher.publish(new NoticeReceived(
+                eventPublisher.publish(new NoticeReceivedEvent(
                         delivery.id(),
                         supplierName,
                         copy.about(),

@@ -21,7 +21,7 @@ class NoticeGoodsQueries {
     }
 
     /** The visible part of a batch that another brand issued. */
-    Optional<NoticeGoods> batch(String text) {
+    Optional<QualityNoticeGoods> batch(String text) {
         if (!BATCH.matcher(text).matches()) {
             return Optional.empty();
         }

@@ -81,7 +81,7 @@ public class NoticeHandlingService {
     }
 
     /** A lot is held as a whole, including items that are made later; single items are held range by range. */
-    static List<PartHold.Target> targets(NoticeGoods goods) {
+    static List<PartHold.Target> targets(QualityNoticeGoods goods) {
         return goods.lot().isEmpty()
                 ? goods.items().stream()
                         .map(some -> PartHold.Target.ofItems(

@@ -76,7 +76,7 @@ public class QualityClaimService {
 
     /** Returns the ids of the new claims by the supplier's party. */
     private Map<String, String> keep(QualityNotice notice, LocalDate due) {
-        NoticeGoods goods = qualityNoticeRepository.goods(notice);
+        QualityNoticeGoods goods = qualityNoticeRepository.goods(notice);
         Map<String, String> claims = new TreeMap<>();
         List<String> makers = qualityClaimRepository.unclaimedMakers(goods.items(), notice.id());
         for (String party : makers) {
@@ -89,7 +89,7 @@ public class QualityClaimService {
                 String id = unitOfWork.newId();
                 qualityClaimRepository.add(new QualityClaim(
                         id, notice.id(), party, share, due, unitOfWork.user().accountId(), clock.instant()));
-                eventPublisher.publish(new ClaimSent(id, notice.id(), party, due.toString()));
+                eventPublisher.publish(new ClaimSentEvent(id, notice.id(), party, due.toString()));
                 claims.put(party, id);
             }
         }

@@ -52,16 +52,16 @@ class QualityNoticeRepository {
                 : Optional.empty();
     }
 
-    List<NoticeItems> items(QualityNotice notice) {
+    List<QualityNoticeItems> items(QualityNotice notice) {
         return session.createQuery(
-                        "from NoticeItems i where i.id.noticeId = :notice order by i.id.place", NoticeItems.class)
+                        "from QualityNoticeItems i where i.id.noticeId = :notice order by i.id.place", QualityNoticeItems.class)
                 .setParameter("notice", notice.id())
                 .list();
     }
 
-    NoticeGoods goods(QualityNotice notice) {
-        return new NoticeGoods(
-                notice.lot(), items(notice).stream().map(NoticeItems::stretch).toList());
+    QualityNoticeGoods goods(QualityNotice notice) {
+        return new QualityNoticeGoods(
+                notice.lot(), items(notice).stream().map(QualityNoticeItems::stretch).toList());
     }
 
     /**
@@ -71,12 +71,12 @@ class QualityNoticeRepository {
      */
     void keep(QualityNotice notice, String telling, List<TraceOrigin.Stretch> stretches, int place) {
         for (int i = 0; i < stretches.size(); i++) {
-            session.persist(new NoticeItems(notice.id(), place + i, telling, stretches.get(i)));
+            session.persist(new QualityNoticeItems(notice.id(), place + i, telling, stretches.get(i)));
         }
     }
 
-    NoticeRecallState recall(QualityNotice notice) {
-        return NoticeRecallState.of(steps(notice).stream()
+    QualityNoticeRecallState recall(QualityNotice notice) {
+        return QualityNoticeRecallState.of(steps(notice).stream()
                 .filter(step -> step.state() == QualityNotice.State.RECALL_ASKED)
                 .flatMap(step -> step.outcome().stream())
                 .map(approval -> session.find(ApprovalRequest.class, approval).state())
@@ -160,7 +160,7 @@ class QualityNoticeRepository {
                 session, "INSERT INTO quality_notice_item (notice_id, place, ref, first_index, last_index)", rows, "");
     }
 
-    Message message(NoticeGiven given) {
+    Message message(NoticeGivenEvent given) {
 
         QualityNotice notice = this.find(given.notice()).orElseThrow();
         return new Message(
@@ -168,7 +168,7 @@ class QualityNoticeRepository {
                 notice,
                 this.items(notice).stream()
                         .filter(some -> some.telling().equals(given.delivery()))
-                        .map(NoticeItems::stretch)
+                        .map(QualityNoticeItems::stretch)
                         .toList());
     }
 

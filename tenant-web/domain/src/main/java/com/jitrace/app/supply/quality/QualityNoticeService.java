@@ -91,8 +91,8 @@ public class QualityNoticeService {
             return new NotGiven(
                     search instanceof NamedGoodsFinder.Several ? "quality.several-lots" : "quality.unknown", "");
         }
-        if (found.goods().items().size() > NoticeGoods.STRETCHES_MAX) {
-            return new NotGiven("quality.too-many", String.valueOf(NoticeGoods.STRETCHES_MAX));
+        if (found.goods().items().size() > QualityNoticeGoods.STRETCHES_MAX) {
+            return new NotGiven("quality.too-many", String.valueOf(QualityNoticeGoods.STRETCHES_MAX));
         }
         Map<OrganisationId, List<TraceOrigin.Stretch>> shares =
                 customers.isEmpty() ? Map.of() : shares(found.goods(), customers);
@@ -108,11 +108,11 @@ public class QualityNoticeService {
         return new Given(id, found.goods().count());
     }
 
-    private String keepOwn(QualityNotice notice, NoticeGoods goods) {
+    private String keepOwn(QualityNotice notice, QualityNoticeGoods goods) {
         qualityNoticeRepository.insert(notice);
         qualityNoticeRepository.keep(notice, "", goods.items(), 0);
         eventPublisher.publish(
-                new NoticeChanged(unitOfWork.newId(), notice.id(), notice.about(), NoticeChanged.Change.WRITTEN));
+                new NoticeChangedEvent(unitOfWork.newId(), notice.id(), notice.about(), NoticeChangedEvent.Change.WRITTEN));
         return notice.id();
     }
 
@@ -130,7 +130,7 @@ public class QualityNoticeService {
             NoticeDelivery one = new NoticeDelivery(unitOfWork.newId(), notice.id(), share.getKey(), party);
             qualityNoticeRepository.insert(one);
             eventPublisher.publish(
-                    new NoticeGiven(one.id(), notice.id(), one.tenant().value()));
+                    new NoticeGivenEvent(one.id(), notice.id(), one.tenant().value()));
             qualityNoticeRepository.keep(notice, one.id(), share.getValue(), place);
             place += share.getValue().size();
         }
@@ -138,7 +138,7 @@ public class QualityNoticeService {
     }
 
     /** The goods by the manufacturer that issued their codes, for manufacturers of this supplier only. */
-    private Map<OrganisationId, List<TraceOrigin.Stretch>> shares(NoticeGoods goods, List<Party> customers) {
+    private Map<OrganisationId, List<TraceOrigin.Stretch>> shares(QualityNoticeGoods goods, List<Party> customers) {
         Set<OrganisationId> tenants = customers.stream().map(Party::tenant).collect(Collectors.toSet());
         Map<OrganisationId, List<TraceOrigin.Stretch>> shares = new LinkedHashMap<>();
         for (TraceOrigin.Stretch some : goods.items()) {

@@ -27,10 +27,10 @@ public class QualityNoticeViewService {
      */
     public record Told(String manufacturer, long toldAt) {}
 
-    public record View(QualityNotice notice, NoticeGoods goods, List<NoticeHandlingStep> steps, List<Told> told) {}
+    public record View(QualityNotice notice, QualityNoticeGoods goods, List<NoticeHandlingStep> steps, List<Told> told) {}
 
     private record Rows(
-            QualityNotice notice, NoticeGoods goods, List<NoticeHandlingStep> steps, List<NoticeDelivery> tellings) {}
+            QualityNotice notice, QualityNoticeGoods goods, List<NoticeHandlingStep> steps, List<NoticeDelivery> tellings) {}
 
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
@@ -73,10 +73,10 @@ public class QualityNoticeViewService {
     }
 
     /** What became of the recall of an open notice. */
-    public NoticeRecallState readRecall(QualityNotice notice) {
+    public QualityNoticeRecallState readRecall(QualityNotice notice) {
         return notice.state() == QualityNotice.State.RECALL_ASKED
                 ? databases.inTransaction(user.required().organisation(), () -> qualityNoticeRepository.recall(notice))
-                : NoticeRecallState.NONE;
+                : QualityNoticeRecallState.NONE;
     }
 
     private Optional<Rows> rows(String id) {

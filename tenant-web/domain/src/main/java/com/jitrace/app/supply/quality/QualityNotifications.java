@@ -13,15 +13,15 @@ import java.util.Optional;
 /** Notifies the other side of quality notices, claims and their answers. */
 @ApplicationScoped
 class QualityNotifications {
-    private static final Map<NoticeChanged.Change, String> TOLD_CHANGES =
-            Map.of(NoticeChanged.Change.ENDED, "quality.ended", NoticeChanged.Change.REWORDED, "quality.reworded");
+    private static final Map<NoticeChangedEvent.Change, String> TOLD_CHANGES =
+            Map.of(NoticeChangedEvent.Change.ENDED, "quality.ended", NoticeChangedEvent.Change.REWORDED, "quality.reworded");
 
     @Produces
     DomainEventListener notifier(NotificationCreator notificationCreator) {
         return new Notifier("quality-notifications", notificationCreator)
                 .on(
-                        NoticeReceived.TYPE,
-                        NoticeReceived.class,
+                        NoticeReceivedEvent.TYPE,
+                        NoticeReceivedEvent.class,
                         received -> NotificationRecipients.roles(Role.BRAND_ADMIN, Role.BRAND_USER)
                                 .get(
                                         "quality.told",
@@ -29,19 +29,19 @@ class QualityNotifications {
                                         page(received.notice()))
                                 .criticalIf(received.severity() == FaultSeverity.CRITICAL))
                 .on(
-                        NoticeChanged.TYPE,
-                        NoticeChanged.class,
+                        NoticeChangedEvent.TYPE,
+                        NoticeChangedEvent.class,
                         (brand, changed) -> Optional.ofNullable(TOLD_CHANGES.get(changed.change()))
                                 .map(kind -> NotificationRecipients.roles(Role.BRAND_ADMIN, Role.BRAND_USER)
                                         .get(kind, changed.about(), page(changed.notice()))))
                 .on(
-                        ClaimSent.TYPE,
-                        ClaimSent.class,
+                        ClaimSentEvent.TYPE,
+                        ClaimSentEvent.class,
                         sent -> new NotificationRecipients.AtSupplier(sent.supplier())
                                 .get("quality.claimed", sent.due(), "/console/claim.xhtml?id=" + sent.claim()))
                 .on(
-                        ClaimAnswered.TYPE,
-                        ClaimAnswered.class,
+                        ClaimAnsweredEvent.TYPE,
+                        ClaimAnsweredEvent.class,
                         answer -> NotificationRecipients.person(answer.sentBy())
                                 .get("quality.answered", answer.supplierName(), page(answer.notice())));
     }

@@ -2,8 +2,8 @@ package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.supplied.SupplyLinkQueries;
-import com.jitrace.app.goods.supplied.SupplyLinksChanged;
-import com.jitrace.app.goods.supplied.SupplyPairing;
+import com.jitrace.app.goods.supplied.SupplyLinksChangedEvent;
+import com.jitrace.app.goods.supplied.SuppliedItemMapping;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
@@ -13,7 +13,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.hold.HoldChanged;
+import com.jitrace.app.supply.hold.HoldChangedEvent;
 import com.jitrace.app.supply.hold.StandardHoldReasons;
 import com.jitrace.app.sync.projection.Projector;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -73,10 +73,10 @@ class SupplyWarningListener implements DomainEventListener {
     @Override
     public Set<String> types() {
         return Set.of(
-                NoticeReceived.TYPE,
-                NoticeChanged.TYPE,
-                HoldChanged.TYPE,
-                SupplyLinksChanged.TYPE,
+                NoticeReceivedEvent.TYPE,
+                NoticeChangedEvent.TYPE,
+                HoldChangedEvent.TYPE,
+                SupplyLinksChangedEvent.TYPE,
                 "entry.recall",
                 "entry.lift",
                 "entry.disassemble");
@@ -107,7 +107,7 @@ class SupplyWarningListener implements DomainEventListener {
     }
 
     private void pass(OrganisationId brand, Party supplier, List<SupplyWarning> warnings) {
-        List<SupplyPairing> links = unitOfWork.readDatabaseOf(
+        List<SuppliedItemMapping> links = unitOfWork.readDatabaseOf(
                 brand,
                 () -> supplyLinkQueries.issuedTo(
                         supplier.id(), SupplyWarning.itemsOf(warnings).refs()));
@@ -139,7 +139,7 @@ class SupplyWarningListener implements DomainEventListener {
                 .map(items -> new SupplyWarning("voided", fault, items));
     }
 
-    private static ItemSet standIns(List<SupplyPairing> links, ItemSet items) {
+    private static ItemSet standIns(List<SuppliedItemMapping> links, ItemSet items) {
         Map<String, BitSet> byRef = items.refs().stream().collect(Collectors.toMap(ref -> ref, items::indices));
         return ItemSet.of(links.stream()
                 .flatMap(pairs -> Stream.ofNullable(byRef.get(pairs.ref()))

@@ -74,7 +74,7 @@ class SupplyWarningReceiver {
                     QualityNotice notice = new QualityNotice(
                             unitOfWork.newId(), partNames(further), "", warning.fault(), "", unitOfWork.now());
                     add(notice.passedOn(supplier.id(), source, cause), further);
-                    eventPublisher.publish(new NoticeReceived(
+                    eventPublisher.publish(new NoticeReceivedEvent(
                             notice.id(),
                             supplierName,
                             notice.about(),
@@ -105,19 +105,19 @@ class SupplyWarningReceiver {
             } else {
                 qualityNoticeRepository.replaceItems(notice, left);
             }
-            publish(notice, before.and(warned).isEmpty() ? NoticeChanged.Change.ENDED : NoticeChanged.Change.NARROWED);
+            publish(notice, before.and(warned).isEmpty() ? NoticeChangedEvent.Change.ENDED : NoticeChangedEvent.Change.NARROWED);
         }
         warning.map(SupplyWarning::fault)
                 .filter(fault -> !left.isEmpty() && !fault.equals(notice.finding()))
                 .ifPresent(fault -> {
                     notice.reword(fault);
-                    publish(notice, NoticeChanged.Change.REWORDED);
+                    publish(notice, NoticeChangedEvent.Change.REWORDED);
                 });
         return left;
     }
 
-    private void publish(QualityNotice notice, NoticeChanged.Change change) {
-        eventPublisher.publish(new NoticeChanged(unitOfWork.newId(), notice.id(), notice.about(), change));
+    private void publish(QualityNotice notice, NoticeChangedEvent.Change change) {
+        eventPublisher.publish(new NoticeChangedEvent(unitOfWork.newId(), notice.id(), notice.about(), change));
     }
 
     private String partNames(ItemSet items) {

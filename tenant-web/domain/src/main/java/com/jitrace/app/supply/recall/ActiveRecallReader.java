@@ -46,7 +46,7 @@ class ActiveRecallReader {
                 .toList();
     }
 
-    private RecallProgress progress(OwnRecall recall) {
+    private RecallProgress progress(BrandRecall recall) {
         List<RecallFlag> flags = recall.inForce();
         RecallFlag first = flags.getFirst();
         Scope scope = RecalledGoodsNames.scope(flags);

@@ -47,7 +47,7 @@ public class RecallQueries {
     }
 
     /** Oldest first. One with more ranges than an entry can name is divided. */
-    List<OwnRecall> ownRecalls() {
+    List<BrandRecall> ownRecalls() {
         Map<Long, List<RecallFlag>> byId = new TreeMap<>();
         Map<Long, Integer> inForce = new HashMap<>();
         Map<List<Object>, Long> continued = new HashMap<>();
@@ -67,7 +67,7 @@ public class RecallQueries {
         }
         return byId.entrySet().stream()
                 .filter(one -> batchQueries.isOwn(one.getValue().getFirst()))
-                .map(one -> new OwnRecall(one.getKey(), one.getValue()))
+                .map(one -> new BrandRecall(one.getKey(), one.getValue()))
                 .toList();
     }
 
@@ -86,7 +86,7 @@ public class RecallQueries {
     public Optional<RecallCoverage> coverageOf(long id) {
         return ownRecalls().stream()
                 .filter(recall -> recall.id() == id)
-                .map(OwnRecall::inForce)
+                .map(BrandRecall::inForce)
                 .filter(flags -> !flags.isEmpty())
                 .findFirst()
                 .map(flags -> coverageOf(flags));

@@ -193,7 +193,7 @@ public class RecallService {
                 .toList());
     }
 
-    private Published published(OwnRecall recall) {
+    private Published published(BrandRecall recall) {
         List<RecallFlag> flags = recall.original();
         List<RecallFlag> inForce = recall.inForce();
         Scope scope = RecalledGoodsNames.scope(inForce.isEmpty() ? flags : inForce);

@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.sync.projection.EntryCertified;
+import com.jitrace.app.sync.projection.EntryCertifiedEvent;
 import com.jitrace.app.sync.projection.Projector;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -42,10 +42,10 @@ class RecalledSaleNotifications {
     @Produces
     DomainEventListener notifier(NotificationCreator notificationCreator) {
         return new Notifier("recalled-sales", notificationCreator)
-                .on("entry.recall", EntryCertified.class, this::message);
+                .on("entry.recall", EntryCertifiedEvent.class, this::message);
     }
 
-    private Optional<Notifier.Message> message(OrganisationId brand, EntryCertified entry) {
+    private Optional<Notifier.Message> message(OrganisationId brand, EntryCertifiedEvent entry) {
         if (organisationDirectory
                 .ownParty(brand)
                 .filter(own -> own.id().equals(entry.author()))

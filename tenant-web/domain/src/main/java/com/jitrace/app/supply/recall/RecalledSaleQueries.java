@@ -55,7 +55,7 @@ class RecalledSaleQueries {
 
     /** The parties that have sold items that a recall of this block covers, also if the brand recorded it for them. */
     Set<String> sellers(long blockTime) {
-        List<OwnRecall> recalls = inForce()
+        List<BrandRecall> recalls = inForce()
                 .filter(recall -> recall.original().getFirst().blockTime() == blockTime)
                 .toList();
         Set<String> sellers = new RecallAffectedItemFinder(recallQueries, unitRepository, readModelQueries)
@@ -77,9 +77,9 @@ class RecalledSaleQueries {
     }
 
     /** @param party "" for the brand */
-    private List<Found> find(List<OwnRecall> recalls, String party, int rowsMax) {
+    private List<Found> find(List<BrandRecall> recalls, String party, int rowsMax) {
         List<Found> found = new ArrayList<>();
-        for (OwnRecall recall : recalls) {
+        for (BrandRecall recall : recalls) {
             new TreeMap<>(new RecallAffectedItemFinder(recallQueries, unitRepository, readModelQueries)
                             .indices(RecalledGoodsNames.scope(recall.inForce())))
                     .forEach((ref, recalled) -> find(recall.id(), ref, recalled, party, found, rowsMax));
@@ -87,7 +87,7 @@ class RecalledSaleQueries {
         return found;
     }
 
-    private Stream<OwnRecall> inForce() {
+    private Stream<BrandRecall> inForce() {
         return recallQueries.ownRecalls().stream()
                 .filter(recall -> !recall.inForce().isEmpty());
     }

@@ -4,7 +4,7 @@ import com.jitrace.app.supply.decision.GatePartItem;
 import com.jitrace.app.supply.decision.GateScanFacts;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.app.supply.hold.BlockedPartFinder;
-import com.jitrace.app.supply.hold.PartObstacles;
+import com.jitrace.app.supply.hold.PartUsabilityCheck;
 import com.jitrace.app.supply.part.GatePartRecordQueries;
 import com.jitrace.app.supply.part.PartDrawRepository;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
@@ -86,7 +86,7 @@ final class CertifiedPartReader {
     private final class Batch {
         private final String ref;
         private final String product;
-        private final PartObstacles obstacles;
+        private final PartUsabilityCheck obstacles;
         private final boolean approved;
         private final BitSet wanted = new BitSet();
         private final Map<Integer, PartOriginQueries.Making> makings = new HashMap<>();
@@ -141,11 +141,11 @@ final class CertifiedPartReader {
         }
 
         private GateScanFacts.Warnings warnings(ItemStateRun run, int index) {
-            Set<PartObstacles.Obstacle> found = obstacles.of(run, index);
+            Set<PartUsabilityCheck.Obstacle> found = obstacles.of(run, index);
             return new GateScanFacts.Warnings(
-                    found.contains(PartObstacles.Obstacle.RECALLED)
-                            || found.contains(PartObstacles.Obstacle.RECALLED_INSIDE),
-                    found.contains(PartObstacles.Obstacle.HELD) || found.contains(PartObstacles.Obstacle.HELD_INSIDE),
+                    found.contains(PartUsabilityCheck.Obstacle.RECALLED)
+                            || found.contains(PartUsabilityCheck.Obstacle.RECALLED_INSIDE),
+                    found.contains(PartUsabilityCheck.Obstacle.HELD) || found.contains(PartUsabilityCheck.Obstacle.HELD_INSIDE),
                     obstacles.expiry(run.state()),
                     List.of());
         }

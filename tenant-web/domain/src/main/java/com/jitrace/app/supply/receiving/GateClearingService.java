@@ -4,7 +4,7 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.decision.GateArrival;
+import com.jitrace.app.supply.decision.GateScannedGoods;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.GatePartItem;
 import com.jitrace.app.supply.decision.GatePartUnit;
@@ -51,7 +51,7 @@ public class GateClearingService {
     }
 
     /** A part or unit at a gate. */
-    private record WaitingGoods(GateArrival arrival, List<GatePartFacts> parts) {}
+    private record WaitingGoods(GateScannedGoods arrival, List<GatePartFacts> parts) {}
 
     private final UnitOfWork unitOfWork;
     private final ReadModelQueries readModelQueries;
@@ -163,7 +163,7 @@ public class GateClearingService {
                         && unit.parts().stream().allMatch(part -> !part.isArriving() && lies(part));
     }
 
-    private Outcome sendBack(OrganisationParties self, GateArrival arrival, List<GatePartFacts> parts, String words) {
+    private Outcome sendBack(OrganisationParties self, GateScannedGoods arrival, List<GatePartFacts> parts, String words) {
         if (parts.getFirst().sender().isEmpty()) {
             return new NotCleared("receiving.no-sender");
         }
@@ -216,7 +216,7 @@ public class GateClearingService {
             return new NotCleared("receiving.open-never");
         }
         GatePartNumbers expected = gatePartRepository.expectation(gate.id());
-        GateSample sample = new GateSample(partRepository, gateCountRepository, gate);
+        GateSampler sample = new GateSampler(partRepository, gateCountRepository, gate);
         List<GatePartFacts> good = unit.good(expected);
         boolean in = !good.isEmpty() && sample.missing(good) == 0;
         if (in) {
@@ -246,7 +246,7 @@ public class GateClearingService {
         return in ? new Cleared(good.size(), parts.size() - good.size()) : new Cleared(0, parts.size());
     }
 
-    private String name(GateArrival arrival) {
+    private String name(GateScannedGoods arrival) {
         return switch (arrival) {
             case GatePartItem item -> item.ref() + "/" + item.index();
             case GatePartUnit unit -> unitFactCollector.label(unit.id());

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** Raises the counts of gates, in the caller's transaction. A {@link GateCount} that it has read before does not show this. */
+/** Raises the counts of gates, in the caller's transaction. A {@link GateDecisionCounts} that it has read before does not show this. */
 @Dependent
 class GateCountRepository {
 
@@ -19,7 +19,7 @@ class GateCountRepository {
         this.session = session;
     }
 
-    void add(Map<GateCount.Id, List<GatePartFacts>> parts) {
+    void add(Map<GateDecisionCounts.Id, List<GatePartFacts>> parts) {
         Sql.insert(
                 session,
                 "INSERT INTO receiving_gate_count (gate_id, product_id, lot, judged)",
@@ -33,7 +33,7 @@ class GateCountRepository {
                 " ON DUPLICATE KEY UPDATE judged = judged + VALUES(judged)");
     }
 
-    Optional<GateCount> find(GateCount.Id id) {
-        return Optional.ofNullable(session.find(GateCount.class, id));
+    Optional<GateDecisionCounts> find(GateDecisionCounts.Id id) {
+        return Optional.ofNullable(session.find(GateDecisionCounts.class, id));
     }
 }

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
-import com.jitrace.app.supply.decision.GateArrival;
+import com.jitrace.app.supply.decision.GateScannedGoods;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.PartState;
@@ -32,7 +32,7 @@ class GateDecisionLog {
     /** A decision to be stored, with the parts as it leaves them. */
     record Entry(
             GateDecisionRecord.Scan scan,
-            Optional<? extends GateArrival> arrival,
+            Optional<? extends GateScannedGoods> arrival,
             GateDecision decision,
             List<GatePartFacts> parts,
             String words,

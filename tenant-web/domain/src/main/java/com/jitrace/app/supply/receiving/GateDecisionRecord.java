@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.supply.decision.GateArrival;
+import com.jitrace.app.supply.decision.GateScannedGoods;
 import com.jitrace.app.supply.decision.GateDecision;
 import java.util.Optional;
 
@@ -19,7 +19,7 @@ record GateDecisionRecord(
         String gateId,
         long place,
         Scan scan,
-        Optional<? extends GateArrival> arrival,
+        Optional<? extends GateScannedGoods> arrival,
         GateDecision decision,
         String words,
         Optional<String> overrules,

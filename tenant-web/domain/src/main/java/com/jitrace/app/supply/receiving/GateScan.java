@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.supply.decision.GateArrival;
+import com.jitrace.app.supply.decision.GateScannedGoods;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.GatePartItem;
 import com.jitrace.app.supply.decision.GatePartUnit;
@@ -86,7 +86,7 @@ public class GateScan {
         this.decidedByName = verdict.by().displayName();
     }
 
-    private void of(GateArrival arrival) {
+    private void of(GateScannedGoods arrival) {
         if (arrival instanceof GatePartItem item) {
             productId = item.product();
             ref = item.ref();

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.supply.decision.GateArrival;
+import com.jitrace.app.supply.decision.GateScannedGoods;
 import com.jitrace.app.supply.decision.GatePartItem;
 import com.jitrace.app.supply.decision.GatePartUnit;
 import jakarta.enterprise.context.Dependent;
@@ -24,7 +24,7 @@ class GateScanRepository {
         this.session = session;
     }
 
-    boolean isObserved(GateDecisionRecord verdict, GateArrival arrival) {
+    boolean isObserved(GateDecisionRecord verdict, GateScannedGoods arrival) {
         if (verdict.decision().moves()) {
             return false;
         }

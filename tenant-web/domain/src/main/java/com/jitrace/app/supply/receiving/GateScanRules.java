@@ -19,7 +19,7 @@ import java.util.Optional;
  *
  * @param refused whether a rule for movements refuses the receipt
  */
-record GateScanRules(GateSample sample, GatePartNumbers expected, ScanRequest scan, boolean refused) {
+record GateScanRules(GateSampler sample, GatePartNumbers expected, ScanRequest scan, boolean refused) {
     /**
      * The result.
      *

@@ -5,14 +5,14 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ScannedLabelText;
-import com.jitrace.app.goods.movement.MovementRuling;
+import com.jitrace.app.goods.movement.MovementRuleResult;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.decision.GateArrival;
+import com.jitrace.app.supply.decision.GateScannedGoods;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.GatePartItem;
 import com.jitrace.app.supply.decision.GateRefusalReason;
@@ -142,7 +142,7 @@ public class GateScanService {
             // the facts are read before the gate is locked, so that other scans wait only while this decision is
             // written
             Seen seen = unitOfWork.inDatabaseOf(who.organisation(), () -> look(gate, asked));
-            MovementRuling ofRules = ruling(who.organisation(), seen);
+            MovementRuleResult ofRules = ruling(who.organisation(), seen);
             Answer answer = unitOfWork.inDatabaseOf(
                     who.organisation(),
                     () -> gateLookupQueries
@@ -163,10 +163,10 @@ public class GateScanService {
         };
     }
 
-    private MovementRuling ruling(OrganisationId self, Seen seen) {
+    private MovementRuleResult ruling(OrganisationId self, Seen seen) {
         return seen.receipt()
                 .map(receipt -> partFactCollector.judge(self, receipt))
-                .orElse(MovementRuling.of(List.of()));
+                .orElse(MovementRuleResult.of(List.of()));
     }
 
     /** Judges those of these scans whose records have come. A good part is not accepted until it is fetched from among the others and scanned. */
@@ -184,7 +184,7 @@ public class GateScanService {
                     Optional.ofNullable(codes.get(waiting.seen())));
             Seen seen = unitOfWork.inDatabaseOf(organisation, () -> look(waiting.gateId(), asked));
             if (!seen.part().isEmpty() && !seen.lacksRecord()) {
-                MovementRuling ofRules = ruling(organisation, seen);
+                MovementRuleResult ofRules = ruling(organisation, seen);
                 unitOfWork.inDatabaseOf(
                         organisation,
                         () -> gateLookupQueries
@@ -229,9 +229,9 @@ public class GateScanService {
 
     private Seen look(String gate, Asked asked) {
         long height = partFactCollector.height();
-        ScannedText reading = asked.code()
-                .<ScannedText>map(ScannedText.Read::new)
-                .orElseGet(() -> ScannedText.of(asked.scan().seen()));
+        GateScanText reading = asked.code()
+                .<GateScanText>map(GateScanText.Read::new)
+                .orElseGet(() -> GateScanText.of(asked.scan().seen()));
         Optional<GatePartItem> item = reading.found()
                 .flatMap(code -> codeLookup.locate(asked.who().organisation(), code))
                 .map(GateScanService::item);
@@ -247,7 +247,7 @@ public class GateScanService {
         boolean lacksRecord = part.isEmpty()
                 ? unit.isEmpty()
                         && otherwise instanceof GateScanFacts.Mistyped
-                        && ScannedText.mayBeMark(asked.scan().seen())
+                        && GateScanText.mayBeMark(asked.scan().seen())
                         && partMakerQueries.anyHasMarks(expected.products())
                 : partFactCollector.lacksRecord(asked.self(), part.getFirst());
         return new Seen(
@@ -278,7 +278,7 @@ public class GateScanService {
                 : gateLookupQueries.movementAt(gate, Act.RECEIVE, GatePartFacts.goods(part), part);
     }
 
-    private Answer one(ReceivingGate gate, Asked asked, Seen seen, MovementRuling ofRules) {
+    private Answer one(ReceivingGate gate, Asked asked, Seen seen, MovementRuleResult ofRules) {
         Optional<GateScan> earlier = gateScanRepository.findByClientId(gate.id(), asked.clientId());
         if (earlier.isPresent()) {
             return new Decided(earlier.get(), List.of(), 0, true, "", List.of());
@@ -290,19 +290,19 @@ public class GateScanService {
         return new GatePartItem(found.productId(), found.ref(), found.index());
     }
 
-    private GateScanFacts nothingKnown(ScannedText reading, String seen) {
-        if (reading instanceof ScannedText.Nothing) {
+    private GateScanFacts nothingKnown(GateScanText reading, String seen) {
+        if (reading instanceof GateScanText.Nothing) {
             return new GateScanFacts.NoCode();
         }
-        return reading instanceof ScannedText.Mistyped && !unitFactCollector.isLabel(seen)
+        return reading instanceof GateScanText.Mistyped && !unitFactCollector.isLabel(seen)
                 ? new GateScanFacts.Mistyped()
                 : new GateScanFacts.Unknown();
     }
 
-    private Answer judge(ReceivingGate gate, Asked asked, Seen seen, MovementRuling ofRules) {
+    private Answer judge(ReceivingGate gate, Asked asked, Seen seen, MovementRuleResult ofRules) {
 
         GateScanRules rules = new GateScanRules(
-                new GateSample(partRepository, gateCountRepository, gate),
+                new GateSampler(partRepository, gateCountRepository, gate),
                 seen.expected(),
                 asked.scan(),
                 !ofRules.refusals().isEmpty());
@@ -330,9 +330,9 @@ public class GateScanService {
     }
 
     private Decided storeOrWait(
-            ReceivingGate gate, Asked asked, Seen seen, GateScanRules.Ruling ruling, MovementRuling ofRules) {
-        Optional<GateArrival> part =
-                seen.part().stream().<GateArrival>map(GatePartFacts::item).findFirst();
+            ReceivingGate gate, Asked asked, Seen seen, GateScanRules.Ruling ruling, MovementRuleResult ofRules) {
+        Optional<GateScannedGoods> part =
+                seen.part().stream().<GateScannedGoods>map(GatePartFacts::item).findFirst();
         Optional<GateDecision> waiting =
                 ruling.decision().awaitingRecord(part.isPresent()).filter(any -> seen.lacksRecord());
         Decided decided =
@@ -351,9 +351,9 @@ public class GateScanService {
     private Decided store(
             ReceivingGate gate,
             Asked asked,
-            Optional<GateArrival> arrival,
+            Optional<GateScannedGoods> arrival,
             GateScanRules.Ruling ruling,
-            MovementRuling ofRules) {
+            MovementRuleResult ofRules) {
         Optional<MovementRefusal> refusal = ruling.parts().stream()
                 .flatMap(part -> part.facts().warnings().expired().stream())
                 .map(day -> new MovementRefusal("", "assembly.expired").withArguments(day.toString()))

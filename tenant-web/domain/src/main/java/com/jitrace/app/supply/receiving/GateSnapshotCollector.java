@@ -81,7 +81,7 @@ class GateSnapshotCollector {
                         : GateSnapshotService.ARRIVALS_MAX);
         List<GatePartFacts> parts =
                 gatePartStateRepository.complete(partFactCollector.certified(self, incoming.runs()), height);
-        GateSample sample = new GateSample(partRepository, gateCountRepository, gate);
+        GateSampler sample = new GateSampler(partRepository, gateCountRepository, gate);
         List<GateSnapshotEncoder.Arrival> arrivals = new ArrayList<>();
         parts.stream().collect(Collectors.groupingBy(part -> part.item().ref())).forEach((ref, some) -> {
             String product = some.getFirst().item().product();
@@ -121,7 +121,7 @@ class GateSnapshotCollector {
 
     /** The outermost units that have an SSCC. */
     private List<GateSnapshotEncoder.Arrival> units(
-            List<GatePartFacts> parts, GateSample sample, GatePartNumbers expected, String salt) {
+            List<GatePartFacts> parts, GateSampler sample, GatePartNumbers expected, String salt) {
         List<GateSnapshotEncoder.Arrival> units = new ArrayList<>();
         parts.stream()
                 .filter(part -> !part.unit().isEmpty())

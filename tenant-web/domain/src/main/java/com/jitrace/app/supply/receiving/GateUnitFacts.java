@@ -3,7 +3,7 @@ package com.jitrace.app.supply.receiving;
 import com.jitrace.app.supply.decision.GatePartUnit;
 import com.jitrace.app.supply.decision.GateScanFacts;
 import com.jitrace.app.supply.decision.GateUnitDecision;
-import com.jitrace.app.supply.decision.UnitFacts;
+import com.jitrace.app.supply.decision.ScannedUnitFacts;
 import com.jitrace.app.supply.gate.GatePartNumbers;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param foreign contents that are no parts of this organisation
  */
 record GateUnitFacts(
-        String id, GateScanFacts.Whereabouts where, List<GatePartFacts> parts, List<UnitFacts.Stretch> foreign) {
+        String id, GateScanFacts.Whereabouts where, List<GatePartFacts> parts, List<ScannedUnitFacts.Stretch> foreign) {
     /** Adds earlier decisions. Parts that have left an arriving unit show that a gate has just taken it in, opened it or sent it back. */
     GateUnitFacts completed(GatePartStateRepository gatePartStateRepository, long height) {
         List<GatePartFacts> now = gatePartStateRepository.complete(parts, height);
@@ -29,13 +29,13 @@ record GateUnitFacts(
         return new GateUnitFacts(id, moved, now, foreign);
     }
 
-    UnitFacts facts() {
-        return new UnitFacts(
+    ScannedUnitFacts facts() {
+        return new ScannedUnitFacts(
                 id,
                 where,
                 Stream.concat(
                                 parts.stream()
-                                        .map(part -> new UnitFacts.Stretch(
+                                        .map(part -> new ScannedUnitFacts.Stretch(
                                                 part.item().ref(),
                                                 new ItemStateRun.Span(
                                                         part.item().index(),
@@ -47,7 +47,7 @@ record GateUnitFacts(
 
     /** The unit for a decision, with the parts that must not come in. */
     GatePartUnit arrival(GatePartNumbers expected) {
-        UnitFacts facts = facts();
+        ScannedUnitFacts facts = facts();
         return new GatePartUnit(
                 id, facts.count(), GateUnitDecision.of(facts, expected).troubles());
     }

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.movement.MovementRules;
-import com.jitrace.app.goods.movement.MovementRuling;
+import com.jitrace.app.goods.movement.MovementRuleResult;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -81,11 +81,11 @@ class PartFactCollector {
     }
 
     /** What the rules for movements say of it. Call it outside transactions. */
-    MovementRuling judge(OrganisationId self, GateMovement movement) {
+    MovementRuleResult judge(OrganisationId self, GateMovement movement) {
         return organisationDirectory
                 .ownParty(self)
                 .map(brand -> rules.judge(self, movement.by(brand)))
-                .orElse(MovementRuling.of(List.of()));
+                .orElse(MovementRuleResult.of(List.of()));
     }
 
     /** Only their first refusal. */

@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
 import com.jitrace.app.supply.gate.ReceivingGateRepository;
-import com.jitrace.app.supply.hold.HoldChanged;
+import com.jitrace.app.supply.hold.HoldChangedEvent;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.hold.PartHoldRepository;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -85,7 +85,7 @@ public class PartHoldService {
                 .map(target -> new PartHold(idGenerator.next(), target, reason, who, now))
                 .toList();
         holds.forEach(partHoldRepository::add);
-        eventPublisher.publish(new HoldChanged(holds.getFirst().id(), false));
+        eventPublisher.publish(new HoldChangedEvent(holds.getFirst().id(), false));
         return holds.stream().map(PartHold::id).toList();
     }
 
@@ -132,7 +132,7 @@ public class PartHoldService {
             hold.lift(who, words, clock.millis());
             gateLookupQueries.flush();
             gatePartStateRepository.lifted(hold.target());
-            eventPublisher.publish(new HoldChanged(hold.id(), true));
+            eventPublisher.publish(new HoldChangedEvent(hold.id(), true));
             return true;
         });
     }

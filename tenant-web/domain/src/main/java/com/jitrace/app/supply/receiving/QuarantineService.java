@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.decision.GateArrival;
+import com.jitrace.app.supply.decision.GateScannedGoods;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.GateScanFacts;
@@ -115,7 +115,7 @@ public class QuarantineService {
         orderBookingRepository.reopen(parts);
         GateDecisionLog.Entry entry = new GateDecisionLog.Entry(
                 gateDecisionLog.later(scan.seen(), ""),
-                scan.item().<GateArrival>map(item -> item).or(scan::unit),
+                scan.item().<GateScannedGoods>map(item -> item).or(scan::unit),
                 GateDecision.because(List.of(GateRefusalReason.PUT_ASIDE)),
                 parts,
                 words,

@@ -3,7 +3,7 @@ package com.jitrace.app.supply.receiving;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.supply.decision.GateScanFacts;
-import com.jitrace.app.supply.decision.UnitFacts;
+import com.jitrace.app.supply.decision.ScannedUnitFacts;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PackedUnit;
@@ -39,7 +39,7 @@ class UnitFactCollector {
     /** The unit with this label or id. Units outside this organisation's view give the same empty answer as units that do not exist. */
     Optional<GateUnitFacts> find(OrganisationParties self, String seen) {
         return unitLabelRepository
-                .unit(ScannedText.label(seen))
+                .unit(GateScanText.label(seen))
                 .flatMap(id -> unitRepository.find(id))
                 .filter(unit -> unitLabelRepository.concerns(unit, self.parties()))
                 .map(unit -> facts(self, unit));
@@ -47,7 +47,7 @@ class UnitFactCollector {
 
     /** Whether the text has the form of a unit's label; the unit need not exist. */
     boolean isLabel(String seen) {
-        return Sscc.read(ScannedText.label(seen)).isPresent();
+        return Sscc.read(GateScanText.label(seen)).isPresent();
     }
 
     /** The SSCC of a unit, or its id when it has none. */
@@ -79,7 +79,7 @@ class UnitFactCollector {
                 rows.stream()
                         .filter(row -> !own.contains(row.ref())
                                 || row.run().state().status().isEmpty())
-                        .map(row -> new UnitFacts.Stretch(row.ref(), row.run().span(), new GateScanFacts.Unknown()))
+                        .map(row -> new ScannedUnitFacts.Stretch(row.ref(), row.run().span(), new GateScanFacts.Unknown()))
                         .toList());
     }
 

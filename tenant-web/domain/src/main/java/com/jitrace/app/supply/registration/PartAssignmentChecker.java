@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
-import com.jitrace.app.supply.part.DrawnBatch;
+import com.jitrace.app.supply.part.SupplierCodeBatch;
 import com.jitrace.app.supply.part.PartAllotmentRepository;
 import com.jitrace.app.supply.part.PartDrawRepository;
 import com.jitrace.app.supply.part.PartNumber;
@@ -52,13 +52,13 @@ class PartAssignmentChecker {
     }
 
     /** Empty when it may not: there is no such part number, no party, no drawn codes, or no valid authorisation. */
-    Optional<PartAssignment> find(OrganisationId self, OrganisationId manufacturer, String product) {
+    Optional<PartRegistrationContext> find(OrganisationId self, OrganisationId manufacturer, String product) {
         return organisationDirectory
                 .findParty(self, manufacturer, PartyScope.ACTIVE_OR_OFFERED)
                 .flatMap(party -> databases.inTransaction(manufacturer, () -> find(self, party, product)));
     }
 
-    private Optional<PartAssignment> find(OrganisationId self, Party party, String product) {
+    private Optional<PartRegistrationContext> find(OrganisationId self, Party party, String product) {
 
         boolean own = party.tenant().equals(self);
         Optional<PartNumber> number =
@@ -71,12 +71,12 @@ class PartAssignmentChecker {
                 : partAllotmentRepository
                         .find(party.id(), product)
                         .map(allotment -> partDrawRepository.draws(allotment).stream()
-                                .map(DrawnBatch::ref)
+                                .map(SupplierCodeBatch::ref)
                                 .collect(Collectors.toSet()))
                         .orElse(Set.of());
         return partRepository
                 .specification(product)
-                .map(newest -> new PartAssignment(
+                .map(newest -> new PartRegistrationContext(
                         party.tenant(),
                         party,
                         own,

@@ -44,7 +44,7 @@ final class PartRecordCheck {
     private final DecimalMark decimalMark;
     private final List<FieldFault> faults = new ArrayList<>();
 
-    PartRecordCheck(PartAssignment assignment, int row) {
+    PartRecordCheck(PartRegistrationContext assignment, int row) {
         this(assignment.specification().specification(), assignment.product(), row);
     }
 

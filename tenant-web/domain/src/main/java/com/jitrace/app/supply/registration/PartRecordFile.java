@@ -6,8 +6,8 @@ import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTableLimits;
-import com.jitrace.app.table.Table;
-import com.jitrace.app.table.UnitsRow;
+import com.jitrace.app.table.ImportTable;
+import com.jitrace.app.table.MeasurementUnitsRow;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.LocalisableMessage;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * A table of records. Its columns are {@code code}, {@code serial}, {@code certificate}, and one for each characteristic by its name; the unit
  * of a number follows the name: {@code length [mm]}.
  */
-record PartRecordFile(Table table) {
+record PartRecordFile(ImportTable table) {
     static final int ROWS_MAX = 10_000;
     static final int BYTES_MAX = 4 * 1024 * 1024;
 
@@ -64,19 +64,19 @@ record PartRecordFile(Table table) {
                     && ScannedLabelText.code(cell).isPresent());
 
     static PartRecordFile read(byte[] bytes) throws UnreadableTableException {
-        Table table = UnitsRow.intoHeader(KIND.read(bytes));
-        Table named = table.withHeader(names(table.header()));
+        ImportTable table = MeasurementUnitsRow.intoHeader(KIND.read(bytes));
+        ImportTable named = table.withHeader(names(table.header()));
         if (named.header().contains("code") || table.rows().isEmpty()) {
             return of(named);
         }
         int[] withCode = IntStream.range(0, table.header().size())
-                .filter(column -> KIND.isKey().test(Table.cell(table.rows().getFirst(), column)))
+                .filter(column -> KIND.isKey().test(ImportTable.cell(table.rows().getFirst(), column)))
                 .toArray();
         return of(withCode.length == 1 ? renamed(named, Map.of(withCode[0], "code")) : named);
     }
 
     /** A table whose headers are in our words. */
-    static PartRecordFile of(Table table) throws UnreadableTableException {
+    static PartRecordFile of(ImportTable table) throws UnreadableTableException {
         List<String> names = table.header();
         if (!names.contains("code")) {
             throw new UnreadableTableException("import.column-missing", "code");
@@ -139,10 +139,10 @@ record PartRecordFile(Table table) {
                 .toList();
     }
 
-    private static Table renamed(Table table, Map<Integer, String> names) {
+    private static ImportTable renamed(ImportTable table, Map<Integer, String> names) {
         List<String> header = new ArrayList<>(table.header());
         names.forEach(header::set);
-        Table renamed = table.withHeader(header);
+        ImportTable renamed = table.withHeader(header);
         for (int column : names.keySet()) {
             renamed = renamed.with(LocalisableMessage.of("table.read-as", table.name(column), header.get(column)));
         }
@@ -220,13 +220,13 @@ record PartRecordFile(Table table) {
                 boolean has = unit.matches();
                 values.put(
                         has ? unit.group(1) : name,
-                        new PartRecordCheck.Cell(Table.cell(row, i), has ? unit.group(2) : ""));
+                        new PartRecordCheck.Cell(ImportTable.cell(row, i), has ? unit.group(2) : ""));
             }
         }
         return new PartRecordCheck.Typed(cell(row, "serial"), cell(row, "certificate"), values);
     }
 
     private String cell(List<String> row, String column) {
-        return Table.cell(row, header().indexOf(column));
+        return ImportTable.cell(row, header().indexOf(column));
     }
 }

@@ -5,7 +5,7 @@ import com.jitrace.app.goods.media.MediaFileFinder;
 import com.jitrace.app.goods.recording.PartCommissioner;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.supply.part.EnteredBy;
+import com.jitrace.app.supply.part.PartRecordOrigin;
 import com.jitrace.app.supply.part.PartMakerQueries;
 import com.jitrace.app.supply.part.PartRecord;
 import com.jitrace.app.supply.part.PartRecordEntry;
@@ -94,13 +94,13 @@ class PartRecordWriter {
 
     /** Writes records of items that have none, at most {@link PartCommissioner#ENTRIES_MAX}; empty when the author never had an authorisation. */
     Optional<Written> write(
-            SignedInUser who, PartAssignment assignment, List<PartRecord> records, Optional<PlaceInput> where) {
+            SignedInUser who, PartRegistrationContext assignment, List<PartRecord> records, Optional<PlaceInput> where) {
         Specification demanded = assignment.specification().specification();
         Map<String, Optional<String>> drawers = new HashMap<>();
         List<Draft> drafts = records.stream()
                 .map(one -> drawers.computeIfAbsent(
                                 one.ref(), ref -> assignment.own() ? partMakerQueries.drawerOf(ref) : Optional.empty())
-                        .map(supplier -> entered(one, demanded, supplier, EnteredBy.CUSTOMER))
+                        .map(supplier -> entered(one, demanded, supplier, PartRecordOrigin.CUSTOMER))
                         .orElseGet(() -> new Draft(
                                 one,
                                 one.commit(demanded, this::salt),
@@ -121,7 +121,7 @@ class PartRecordWriter {
     }
 
     /** A record that the manufacturer signs for its supplier. */
-    Draft entered(PartRecord record, Specification demanded, String supplier, EnteredBy by) {
+    Draft entered(PartRecord record, Specification demanded, String supplier, PartRecordOrigin by) {
         return new Draft(record, record.commit(demanded, this::salt, by.fields(supplier)), supplier);
     }
 

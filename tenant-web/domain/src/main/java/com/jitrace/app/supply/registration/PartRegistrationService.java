@@ -95,7 +95,7 @@ public class PartRegistrationService {
         }
         IssuedItem item =
                 partCommissioner.locate(who.organisation(), List.of(code.get())).get(code.get());
-        Optional<PartAssignment> assignment = item == null
+        Optional<PartRegistrationContext> assignment = item == null
                 ? Optional.empty()
                 : partAssignmentChecker
                         .find(who.organisation(), item.brand(), item.productId())
@@ -117,7 +117,7 @@ public class PartRegistrationService {
     }
 
     private Outcome write(
-            SignedInUser who, PartAssignment assignment, PartRecordCheck.Result result, Optional<PlaceInput> where) {
+            SignedInUser who, PartRegistrationContext assignment, PartRecordCheck.Result result, Optional<PlaceInput> where) {
         PartRecord record = result.record().orElseThrow();
         return databases.inTransaction(who.organisation(), () -> {
             partRecordWriter.alone();

@@ -24,7 +24,7 @@ final class RecordFileValidator {
     record Result(List<Good> good, List<FieldFault> faults) {}
 
     private final PartRecordFile file;
-    private final Optional<PartAssignment> assignment;
+    private final Optional<PartRegistrationContext> assignment;
     private final Map<Code, IssuedItem> located;
     private final Map<String, Code> codes;
     private final UploadedZip archive;
@@ -36,7 +36,7 @@ final class RecordFileValidator {
 
     RecordFileValidator(
             PartRecordFile file,
-            Optional<PartAssignment> assignment,
+            Optional<PartRegistrationContext> assignment,
             Map<String, Code> codes,
             Map<Code, IssuedItem> located,
             UploadedZip archive) {

@@ -23,7 +23,7 @@ import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.table.SaveResult;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.table.VoidedRowMark;
 import com.jitrace.app.text.BilingualText;
@@ -108,7 +108,7 @@ public class RecordImporter implements Importer {
     }
 
     @Override
-    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
+    public ImportTable read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
         PartRecordFile file = PartRecordFile.read(bytes);
         IssuedItem first = firstItem(file).orElseThrow(() -> new UnreadableTableException("part.file-codes"));
         return assignment(first)
@@ -118,7 +118,7 @@ public class RecordImporter implements Importer {
     }
 
     @Override
-    public List<ImportField> fields(Table table, ImportOptions options) {
+    public List<ImportField> fields(ImportTable table, ImportOptions options) {
         PartRecordFile file = new PartRecordFile(table);
         return file.fields(firstItem(file)
                 .flatMap(this::assignment)
@@ -146,7 +146,7 @@ public class RecordImporter implements Importer {
     }
 
     /** Empty when the organisation may not, or no longer, register such parts. */
-    private Optional<PartAssignment> assignment(IssuedItem item) {
+    private Optional<PartRegistrationContext> assignment(IssuedItem item) {
         return partAssignmentChecker.find(unitOfWork.user().organisation(), item.brand(), item.productId());
     }
 
@@ -159,14 +159,14 @@ public class RecordImporter implements Importer {
     @Override
     public Writer check(ImportFileCheck check) throws UnreadableTableException {
         check.askAbout(ColumnHeader.HEAT);
-        Table table = check.file().table();
+        ImportTable table = check.file().table();
         List<List<String>> rows = check.file().rows().map(FieldRow::texts).toList();
         PartRecordFile file = PartRecordFile.of(table.withRows(rows)
                 .withHeader(IntStream.range(0, table.header().size())
                         .mapToObj(check.file()::fieldOf)
                         .toList()));
         Optional<IssuedItem> first = firstItem(file);
-        Optional<PartAssignment> assignment = first.flatMap(this::assignment);
+        Optional<PartRegistrationContext> assignment = first.flatMap(this::assignment);
         if (assignment.isEmpty() && check.isInJob()) {
             throw new UnreadableTableException("part.not-authorised-now");
         }
@@ -262,7 +262,7 @@ public class RecordImporter implements Importer {
                                 .strip()));
     }
 
-    private Writer writer(PartAssignment assignment, List<PartRecord> records, ImportFileCheck check) {
+    private Writer writer(PartRegistrationContext assignment, List<PartRecord> records, ImportFileCheck check) {
         Optional<PlaceInput> where = ImportPlaceOption.in(check.options());
         unitOfWork
                 .inTransaction(() -> partCommissioner.uncovered(assignment.role(), where))
@@ -282,7 +282,7 @@ public class RecordImporter implements Importer {
         };
     }
 
-    private SaveResult write(PartAssignment assignment, List<PartRecord> records, Optional<PlaceInput> where) {
+    private SaveResult write(PartRegistrationContext assignment, List<PartRecord> records, Optional<PlaceInput> where) {
         List<PartRecord> left =
                 records.stream().filter(registered(records).negate()).toList();
         return left.isEmpty()

@@ -50,7 +50,7 @@ public class StandInRegistrar {
      */
     public List<Long> register(IssuedBatch batch, List<MakersData> items, PlaceInput where) {
         SignedInUser who = unitOfWork.user();
-        Optional<PartAssignment> assignment =
+        Optional<PartRegistrationContext> assignment =
                 partAssignmentChecker.find(who.organisation(), batch.brand(), batch.productId());
         List<PartRecord> records =
                 assignment.map(found -> records(found, batch.ref(), items)).orElse(List.of());
@@ -69,7 +69,7 @@ public class StandInRegistrar {
     }
 
     /** Equal neighbours share a record. It has only the values for which the customer's specification asks. */
-    private static List<PartRecord> records(PartAssignment assignment, String ref, List<MakersData> items) {
+    private static List<PartRecord> records(PartRegistrationContext assignment, String ref, List<MakersData> items) {
         Set<String> asked = assignment.specification().specification().characteristics().stream()
                 .map(SpecificationCharacteristic::name)
                 .collect(Collectors.toSet());

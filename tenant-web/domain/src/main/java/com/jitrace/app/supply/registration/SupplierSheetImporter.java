@@ -13,8 +13,8 @@ import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.SaveResult;
-import com.jitrace.app.table.Table;
-import com.jitrace.app.table.UnitsRow;
+import com.jitrace.app.table.ImportTable;
+import com.jitrace.app.table.MeasurementUnitsRow;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.text.LocalisableMessage;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -77,14 +77,14 @@ public class SupplierSheetImporter implements Importer {
     }
 
     @Override
-    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
-        return UnitsRow.intoHeader(
+    public ImportTable read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
+        return MeasurementUnitsRow.intoHeader(
                 ImportTableLimits.of(PartRecordFile.ROWS_MAX, SupplierSheetColumns.fields(target(options)))
                         .read(bytes));
     }
 
     @Override
-    public List<ImportField> fields(Table table, ImportOptions options) throws UnreadableTableException {
+    public List<ImportField> fields(ImportTable table, ImportOptions options) throws UnreadableTableException {
         return SupplierSheetColumns.fields(target(options));
     }
 

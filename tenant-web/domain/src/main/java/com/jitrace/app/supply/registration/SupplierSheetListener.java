@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.part.PartMakerQueries;
 import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.projection.EntryCertified;
+import com.jitrace.app.sync.projection.EntryCertifiedEvent;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -45,7 +45,7 @@ class SupplierSheetListener implements DomainEventListener {
 
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
-        EntryCertified issue = event.as(EntryCertified.class);
+        EntryCertifiedEvent issue = event.as(EntryCertifiedEvent.class);
         return databases.inTransaction(brand, () -> {
             if (sheets.beginRegistration(issue.subject())) {
                 List<PartRecordEntry> records = partMakerQueries.records(issue.subject());

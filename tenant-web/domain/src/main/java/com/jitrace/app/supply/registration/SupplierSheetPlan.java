@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.registration;
 
-import com.jitrace.app.supply.part.EnteredBy;
+import com.jitrace.app.supply.part.PartRecordOrigin;
 import com.jitrace.app.supply.part.PartRecordEntry;
 import java.util.List;
 
@@ -23,7 +23,7 @@ record SupplierSheetPlan(
         return added.stream().mapToInt(SupplierSheetRow::pieces).sum();
     }
 
-    EnteredBy enteredBy() {
-        return order.isEmpty() ? EnteredBy.CUSTOMER : EnteredBy.LINK;
+    PartRecordOrigin enteredBy() {
+        return order.isEmpty() ? PartRecordOrigin.CUSTOMER : PartRecordOrigin.LINK;
     }
 }

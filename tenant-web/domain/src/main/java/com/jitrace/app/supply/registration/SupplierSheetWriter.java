@@ -96,7 +96,7 @@ class SupplierSheetWriter {
                 issue,
                 false));
         if (!plan.order().isEmpty()) {
-            eventPublisher.publish(new SupplierSheetReceived(ref, target.supplierName(), plan.order()));
+            eventPublisher.publish(new SupplierSheetReceivedEvent(ref, target.supplierName(), plan.order()));
         }
         return issue;
     }

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.source;
 
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.supply.part.EnteredBy;
+import com.jitrace.app.supply.part.PartRecordOrigin;
 import com.jitrace.app.text.Texts;
 import java.util.Optional;
 
@@ -23,7 +23,7 @@ public record PartSource(
         String maker,
         String supplier,
         boolean isBought,
-        Optional<EnteredBy> entered) {
+        Optional<PartRecordOrigin> entered) {
     private static final int FIRST_SYMBOLS = 5;
     private static final int LAST_SYMBOLS = 4;
 

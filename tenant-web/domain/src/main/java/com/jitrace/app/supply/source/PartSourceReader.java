@@ -15,7 +15,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.link.SupplyOriginService;
-import com.jitrace.app.supply.part.EnteredBy;
+import com.jitrace.app.supply.part.PartRecordOrigin;
 import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -116,7 +116,7 @@ public class PartSourceReader {
         String ref = record.ref();
         Optional<String> brand =
                 firstMaker(ref).flatMap(organisationDirectory::find).map(Organisation::name);
-        Optional<EnteredBy> entered = record.entered();
+        Optional<PartRecordOrigin> entered = record.entered();
         return unitOfWork.readDatabaseOf(manufacturer, () -> {
             CodeRevealService.RevealedCodes codes =
                     codeRevealService.openOwn(manufacturer, CodeRevealService.CodePurpose.SINGLE_ITEM, ref, 1);

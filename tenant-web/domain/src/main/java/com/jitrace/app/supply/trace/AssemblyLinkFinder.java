@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import com.jitrace.app.sync.readmodel.PartQueries;
-import com.jitrace.app.sync.readmodel.PartUse;
+import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.sync.readmodel.StockEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -45,12 +45,12 @@ public class AssemblyLinkFinder {
     List<List<TraceSearch.Found>> parts(List<TraceOrigin.Stretch> level, int foundMax) {
         return each(level, (genealogy, items) -> {
             List<TraceSearch.Found> found = new ArrayList<>();
-            for (PartUse use : genealogy.partsOf(items.ref(), items.span(), foundMax)) {
+            for (InstalledPartRange use : genealogy.partsOf(items.ref(), items.span(), foundMax)) {
                 found.add(new TraceSearch.Near(TraceSearch.part(use), use.in(), use.out()));
             }
             for (StockEvent event : genealogy.countedInto(items.ref(), items.span(), foundMax)) {
-                PartUse.Deed in =
-                        new PartUse.Deed(event.leafIndex(), event.author(), event.blockTime(), event.region());
+                InstalledPartRange.Deed in =
+                        new InstalledPartRange.Deed(event.leafIndex(), event.author(), event.blockTime(), event.region());
                 found.add(new TraceSearch.Counted(
                         event.lot(), event.flow().qty(), materialRepository.ofLot(event.lot()), in));
             }

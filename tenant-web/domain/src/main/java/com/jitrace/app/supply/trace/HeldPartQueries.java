@@ -6,7 +6,7 @@ import com.jitrace.app.supply.hold.PartHoldRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
-import com.jitrace.app.sync.readmodel.PartUse;
+import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.Dependent;
@@ -57,7 +57,7 @@ class HeldPartQueries {
         return partQueries
                 .usesOf(item.batch(), new ItemStateRun.Span(item.index(), item.index()), Trace.NODES_MAX)
                 .stream()
-                .filter(PartUse::inside)
+                .filter(InstalledPartRange::inside)
                 .map(use -> use.parentRef() + "/" + use.parentIndex())
                 .findFirst()
                 .orElse("");

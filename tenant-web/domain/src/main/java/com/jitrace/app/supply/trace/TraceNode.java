@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.PartUse;
+import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import java.util.Optional;
 
 /**
@@ -10,10 +10,10 @@ import java.util.Optional;
  * @param id from 0, in the order of the trace
  * @param before id of the previous stop; -1 for a start
  * @param depth steps from the start
- * @param in the entry that built one into the other; {@link PartUse.Deed#UNTOLD} for a start
+ * @param in the entry that built one into the other; {@link InstalledPartRange.Deed#UNTOLD} for a start
  * @param out the entry that separated them again; leaf 0 while they are together
  */
-public record TraceNode(int id, int before, int depth, Content content, PartUse.Deed in, PartUse.Deed out) {
+public record TraceNode(int id, int before, int depth, Content content, InstalledPartRange.Deed in, InstalledPartRange.Deed out) {
     public sealed interface Content permits Items, Pieces, Sealed {
         long count();
     }

@@ -11,7 +11,7 @@ import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import com.jitrace.app.sync.readmodel.PartQueries;
-import com.jitrace.app.sync.readmodel.PartUse;
+import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -96,7 +96,7 @@ class TraceReader {
                             step.depth(),
                             pieces(counted),
                             counted.in(),
-                            PartUse.Deed.UNTOLD));
+                            InstalledPartRange.Deed.UNTOLD));
                 }
             }
             return new Trace(origin.title(), nodes, walk.more(), walk.deeper());

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.app.sync.readmodel.PartUse;
+import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,11 +25,11 @@ record TraceSearch(List<Step> steps, boolean more, boolean deeper) {
     /** A part or parent of some items. */
     sealed interface Found permits Near, Counted {}
 
-    /** Items with the entries that built them in and took them out; both are {@link PartUse.Deed#UNTOLD} for a start. */
-    record Near(TraceOrigin.Stretch items, PartUse.Deed in, PartUse.Deed out) implements Found {}
+    /** Items with the entries that built them in and took them out; both are {@link InstalledPartRange.Deed#UNTOLD} for a start. */
+    record Near(TraceOrigin.Stretch items, InstalledPartRange.Deed in, InstalledPartRange.Deed out) implements Found {}
 
     /** Counted pieces of a lot in an item. */
-    record Counted(String lot, long pieces, MaterialUnit unit, PartUse.Deed in) implements Found {}
+    record Counted(String lot, long pieces, MaterialUnit unit, InstalledPartRange.Deed in) implements Found {}
 
     /** Finds the parts or the parents of items. */
     interface Neighbours {
@@ -45,7 +45,7 @@ record TraceSearch(List<Step> steps, boolean more, boolean deeper) {
         for (TraceOrigin.Stretch items : start.subList(0, Math.min(start.size(), nodesMax))) {
             seen.add(items);
             level.add(steps.size());
-            steps.add(new Step(-1, 0, new Near(items, PartUse.Deed.UNTOLD, PartUse.Deed.UNTOLD)));
+            steps.add(new Step(-1, 0, new Near(items, InstalledPartRange.Deed.UNTOLD, InstalledPartRange.Deed.UNTOLD)));
         }
         for (int depth = 1; depth <= DEPTH_MAX && !level.isEmpty() && !more; depth++) {
             List<TraceOrigin.Stretch> here = level.stream()
@@ -72,11 +72,11 @@ record TraceSearch(List<Step> steps, boolean more, boolean deeper) {
         return new TraceSearch(List.copyOf(steps), more, deeper);
     }
 
-    static TraceOrigin.Stretch part(PartUse use) {
+    static TraceOrigin.Stretch part(InstalledPartRange use) {
         return new TraceOrigin.Stretch(use.ref(), use.parts());
     }
 
-    static TraceOrigin.Stretch parent(PartUse use) {
+    static TraceOrigin.Stretch parent(InstalledPartRange use) {
         return new TraceOrigin.Stretch(use.parentRef(), new ItemStateRun.Span(use.parentIndex(), use.parentIndex()));
     }
 }

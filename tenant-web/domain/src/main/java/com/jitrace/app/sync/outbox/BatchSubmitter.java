@@ -34,27 +34,27 @@ class BatchSubmitter {
 
     private final Databases databases;
     private final ChainGateway chain;
-    private final BatchDeliveries deliveries;
-    private final BatchSettler batchSettler;
+    private final BatchDataDeliverer batchDataDeliverer;
+    private final BatchOutcomeRecorder batchOutcomeRecorder;
     private final OutboxRepository outboxRepository;
 
     @Inject
     BatchSubmitter(
             Databases databases,
             ChainGateway chain,
-            BatchDeliveries deliveries,
-            BatchSettler batchSettler,
+            BatchDataDeliverer batchDataDeliverer,
+            BatchOutcomeRecorder batchOutcomeRecorder,
             OutboxRepository outboxRepository) {
         this.databases = databases;
         this.chain = chain;
-        this.deliveries = deliveries;
-        this.batchSettler = batchSettler;
+        this.batchDataDeliverer = batchDataDeliverer;
+        this.batchOutcomeRecorder = batchOutcomeRecorder;
         this.outboxRepository = outboxRepository;
     }
 
     /** The rows are marked at the end, because a commit between two batches would give each a block of its own. */
     void submit(OrganisationId organisation, List<OutboxRepository.Head> open) {
-        batchSettler.submitted(organisation, submitInOrder(organisation, open));
+        batchOutcomeRecorder.submitted(organisation, submitInOrder(organisation, open));
     }
 
     /**
@@ -62,7 +62,7 @@ class BatchSubmitter {
      * sale.
      */
     private List<OutboxRepository.Head> submitInOrder(OrganisationId organisation, List<OutboxRepository.Head> open) {
-        SignedBatchReader parcels = deliveries.parcels(organisation, open);
+        SignedBatchReader parcels = batchDataDeliverer.parcels(organisation, open);
         List<OutboxRepository.Head> accepted = new ArrayList<>();
         List<String> undecidedSales = new ArrayList<>();
         for (OutboxRepository.Head batch : open) {
@@ -92,7 +92,7 @@ class BatchSubmitter {
         open.stream()
                 .filter(batch -> batch.isSigned() && chainTime > batch.notAfter())
                 .filter(batch -> wasNotTaken(chain.outcome(batch.batchId())))
-                .forEach(batch -> batchSettler.expired(organisation, batch));
+                .forEach(batch -> batchOutcomeRecorder.expired(organisation, batch));
     }
 
     private static boolean wasNotTaken(Outcome outcome) {
@@ -111,7 +111,7 @@ class BatchSubmitter {
         boolean expired = chain.head().time() > batch.notAfter();
         Outcome outcome = chain.outcome(batch.batchId());
         if (outcome instanceof Outcome.Final certified) {
-            batchSettler.finishIfOverlooked(organisation, batch, certified.height());
+            batchOutcomeRecorder.finishIfOverlooked(organisation, batch, certified.height());
             return Step.SETTLED;
         } else if (outcome instanceof Outcome.Refused refused && isForGood(refused.refusal())) {
             return refuse(organisation, batch, refused.refusal());
@@ -120,10 +120,10 @@ class BatchSubmitter {
         } else if (expired && wasNotTaken(outcome)) {
             return Step.EXPIRED;
         }
-        return switch (deliveries.deliver(organisation, batch, parcels)) {
-            case BatchDeliveries.Ready(SignedBatch bytes) -> submit(organisation, batch, bytes);
-            case BatchDeliveries.Parked() -> Step.PARKED;
-            case BatchDeliveries.Blocked() -> Step.BLOCKED;
+        return switch (batchDataDeliverer.deliver(organisation, batch, parcels)) {
+            case BatchDataDeliverer.Ready(SignedBatch bytes) -> submit(organisation, batch, bytes);
+            case BatchDataDeliverer.Parked() -> Step.PARKED;
+            case BatchDataDeliverer.Blocked() -> Step.BLOCKED;
         };
     }
 
@@ -138,7 +138,7 @@ class BatchSubmitter {
     }
 
     private Step refuse(OrganisationId organisation, OutboxRepository.Head batch, Refusal refusal) {
-        return batchSettler.refused(organisation, batch, refusal) ? Step.BLOCKED : Step.SETTLED;
+        return batchOutcomeRecorder.refused(organisation, batch, refusal) ? Step.BLOCKED : Step.SETTLED;
     }
 
     /** A batch that only came too late, as after a long stop or a restore, is signed again. */

@@ -75,7 +75,7 @@ public class HeldDecisionService {
                 .filter(one -> !(one instanceof Countersign))
                 .toList();
         outboxRepository.hold(decision.id(), unsigned, now);
-        eventPublisher.publish(new SubmissionHeld(decision.id(), decision.subject(), now));
+        eventPublisher.publish(new SubmissionHeldEvent(decision.id(), decision.subject(), now));
     }
 
     /** Sends a locked decision with its countersignature. */
@@ -103,7 +103,7 @@ public class HeldDecisionService {
     public void decline(HeldDecision decision) {
         outboxRepository.decline(decision.id(), clock.millis());
         eventPublisher.publish(
-                new SubmissionRefused(decision.id(), decision.subject(), DECLINED, decision.createdBy()));
+                new SubmissionRefusedEvent(decision.id(), decision.subject(), DECLINED, decision.createdBy()));
     }
 
     /** Adds a change of the key in place of a held one; empty while another is on its way, which has the same number. */

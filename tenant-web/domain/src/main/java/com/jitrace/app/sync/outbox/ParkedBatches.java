@@ -31,7 +31,7 @@ final class ParkedBatches {
 
     private final Map<Long, Long> openSinceByRow = new HashMap<>();
     private final Set<String> deliveredBatches = new HashSet<>();
-    private StatementFootprint footprint;
+    private StatementSubjects footprint;
 
     private final ItemQueries itemQueries;
     private final UnitRepository unitRepository;
@@ -39,7 +39,7 @@ final class ParkedBatches {
     ParkedBatches(ItemQueries itemQueries, UnitRepository unitRepository) {
         this.itemQueries = itemQueries;
         this.unitRepository = unitRepository;
-        this.footprint = new StatementFootprint(itemQueries, unitRepository);
+        this.footprint = new StatementSubjects(itemQueries, unitRepository);
     }
 
     /** Starts the retries that are due. After a success it releases all batches, which are then judged again in their order. */
@@ -55,7 +55,7 @@ final class ParkedBatches {
             deliveries.values().removeAll(done);
             done.forEach(delivery -> deliveredBatches.add(delivery.batchId()));
             openSinceByRow.clear();
-            footprint = new StatementFootprint(itemQueries, unitRepository);
+            footprint = new StatementSubjects(itemQueries, unitRepository);
         }
     }
 
@@ -86,16 +86,16 @@ final class ParkedBatches {
     }
 
     /** The footprint is read only if batches are parked. */
-    boolean holdUp(Supplier<StatementFootprint> later) {
+    boolean holdUp(Supplier<StatementSubjects> later) {
         return count() > 0 && holdUp(later.get());
     }
 
-    private synchronized boolean holdUp(StatementFootprint later) {
+    private synchronized boolean holdUp(StatementSubjects later) {
         return later.dependsOn(footprint);
     }
 
     /** False when no more can be parked. */
-    synchronized boolean park(OutboxRepository.Head batch, StatementFootprint ofBatch) {
+    synchronized boolean park(OutboxRepository.Head batch, StatementSubjects ofBatch) {
         if (count() >= BATCHES_MAX) {
             return false;
         }

@@ -13,7 +13,7 @@ class RefusalNotifications {
     @Produces
     DomainEventListener notifier(NotificationCreator notificationCreator) {
         return new Notifier("refusal-notifications", notificationCreator)
-                .on(SubmissionRefused.TYPE, SubmissionRefused.class, (organisation, refused) -> {
+                .on(SubmissionRefusedEvent.TYPE, SubmissionRefusedEvent.class, (organisation, refused) -> {
                     String kind = refused.reason().equals(HeldDecisionService.DECLINED) ? "ownkey.declined" : "refused";
                     return NotificationRecipients.person(refused.decidedBy())
                             .get(kind, refused.subject(), "/console/home.xhtml")

@@ -26,7 +26,7 @@
  *
  * <p>During a standstill, when too few validators are reachable, new records are refused (503, {@code STANDSTILL}) and
  * accepted work waits. Every statement goes through {@code Outbox.add} or, for an item's owner,
- * {@code Outbox.addForOwner}. Both check {@code ChainAvailability}, unless the {@code WorkOrigin} is a job that was
+ * {@code Outbox.addForOwner}. Both check {@code ChainAvailability}, unless the {@code UserActionChannel} is a job that was
  * already accepted.
  *
  * <h2>Parked batches</h2>
@@ -35,7 +35,7 @@
  * ones. It retries the copy after pauses that double from 1 to 30 seconds.
  *
  * <p>A later batch is parked too if it moves the same goods or goods in the same unit, or if it names something that a
- * parked batch creates, such as a lot ({@code StatementFootprint}). Recalls and revocations move no goods, so they pass. The
+ * parked batch creates, such as a lot ({@code StatementSubjects}). Recalls and revocations move no goods, so they pass. The
  * chain judges a parked batch when it arrives: a sale that a recall has overtaken is refused. If 5,000 batches of one
  * organisation are parked, all later ones wait.
  */

@@ -3,7 +3,7 @@ package com.jitrace.app.sync.projection;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
-import com.jitrace.app.sync.readmodel.PartUse;
+import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.StockEvent;
 import com.jitrace.chain.entry.Assemble;
@@ -56,14 +56,14 @@ final class AssemblyProjector {
                         .withCustody(new ItemState.Custody(author, "", state.place()))
                         .withPlace(step.region())
                         .withUnit("");
-        PartUse.Deed deed =
-                new PartUse.Deed(journal.line().leaf(), author, journal.line().time(), step.region());
+        InstalledPartRange.Deed deed =
+                new InstalledPartRange.Deed(journal.line().leaf(), author, journal.line().time(), step.region());
         for (BatchItems items : building.parts().items()) {
             List<ItemStateRun.Span> spans = ItemStateRun.Span.of(items);
             for (ItemStateRun.Span all : spans) {
                 for (ItemStateRun.Span parts : told ? List.of(all) : seen(items.batch(), all)) {
                     if (in) {
-                        projectionRepository.insert(PartUse.in(items.batch(), parts, ref, index, deed));
+                        projectionRepository.insert(InstalledPartRange.in(items.batch(), parts, ref, index, deed));
                     } else {
                         takeOut(items.batch(), parts, building, deed);
                     }
@@ -101,16 +101,16 @@ final class AssemblyProjector {
         return left;
     }
 
-    private void takeOut(String ref, ItemStateRun.Span parts, Building building, PartUse.Deed deed) {
+    private void takeOut(String ref, ItemStateRun.Span parts, Building building, InstalledPartRange.Deed deed) {
         String parentRef = building.item().batch();
         int parentIndex = building.item().index();
         List<ItemStateRun.Span> untold = List.of(parts);
-        for (PartUse use : genealogy.inside(ref, parts, parentRef, parentIndex)) {
+        for (InstalledPartRange use : genealogy.inside(ref, parts, parentRef, parentIndex)) {
             ItemStateRun.Span gone = use.parts().and(parts).orElseThrow();
             untold =
                     untold.stream().flatMap(span -> span.without(gone).stream()).toList();
             use.takeOut(gone, deed).forEach(projectionRepository::insert);
         }
-        untold.forEach(span -> projectionRepository.insert(PartUse.out(ref, span, parentRef, parentIndex, deed)));
+        untold.forEach(span -> projectionRepository.insert(InstalledPartRange.out(ref, span, parentRef, parentIndex, deed)));
     }
 }

@@ -92,8 +92,8 @@ final class BlockProjector {
     }
 
     /** Returns an event for each entry that concerns the organisation. */
-    List<EntryCertified> write() {
-        List<EntryCertified> events = new ArrayList<>();
+    List<EntryCertifiedEvent> write() {
+        List<EntryCertifiedEvent> events = new ArrayList<>();
         rows.preload(block.entries().stream()
                 .flatMap(line -> line.namedItems().stream())
                 .toList());
@@ -117,7 +117,7 @@ final class BlockProjector {
     }
 
     /** Writes one entry, or consecutive ones that fill cases, of which a packing line sends thousands. Returns their number. */
-    private int writeFrom(int first, List<EntryCertified> events) {
+    private int writeFrom(int first, List<EntryCertifiedEvent> events) {
         EntryPosition line = block.entries().get(first);
         // a list of dealers has thousands of these, and they only add a row
         boolean adds = line.statement() instanceof Admit
@@ -143,7 +143,7 @@ final class BlockProjector {
         return count;
     }
 
-    private Optional<EntryCertified> write(EntryPosition line) {
+    private Optional<EntryCertifiedEvent> write(EntryPosition line) {
         PackingList list = block.packingLists().get(line.leaf());
         if (list != null && line.statement() instanceof Ship ship) {
             new PackingListProjector(rows)

@@ -12,7 +12,7 @@ import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.sync.readmodel.ItemQueries;
 import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import com.jitrace.app.sync.readmodel.PackedUnit;
-import com.jitrace.app.sync.readmodel.PartUse;
+import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.StockEvent;
@@ -136,7 +136,7 @@ public class ProjectionRepository {
         session.persist(certifiedBatch);
     }
 
-    void insert(PartUse partUse) {
+    void insert(InstalledPartRange partUse) {
         session.persist(partUse);
     }
 

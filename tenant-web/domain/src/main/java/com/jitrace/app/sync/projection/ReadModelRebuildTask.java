@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.DatabaseUpgrader;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.SpareReadModels;
+import com.jitrace.app.organisation.tenancy.EmptyReadModelPool;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.routing.BlockAudienceRepository;
@@ -35,7 +35,7 @@ class ReadModelRebuildTask implements ScheduledTask {
     private final ReentrantLock asChore = new ReentrantLock();
 
     private final Databases databases;
-    private final SpareReadModels spares;
+    private final EmptyReadModelPool emptyReadModelPool;
     private final ReadModelFollower follower;
     private final ReadModelQueries readModelQueries;
 
@@ -50,7 +50,7 @@ class ReadModelRebuildTask implements ScheduledTask {
     @Inject
     ReadModelRebuildTask(
             Databases databases,
-            SpareReadModels spares,
+            EmptyReadModelPool emptyReadModelPool,
             ReadModelFollower follower,
             ReadModelQueries readModelQueries,
             DatabaseUpgrader databaseUpgrader,
@@ -61,7 +61,7 @@ class ReadModelRebuildTask implements ScheduledTask {
             ReadModelRebuildRepository readModelRebuildRepository,
             BlockAudienceRepository blockAudienceRepository) {
         this.databases = databases;
-        this.spares = spares;
+        this.emptyReadModelPool = emptyReadModelPool;
         this.follower = follower;
         this.readModelQueries = readModelQueries;
 
@@ -98,7 +98,7 @@ class ReadModelRebuildTask implements ScheduledTask {
 
     /** Returns the digest of the new rows. */
     String rebuild(OrganisationId organisation) {
-        spares.with(organisation, spare -> {
+        emptyReadModelPool.with(organisation, spare -> {
             spare.inTransaction(projectionRepository::insertCursor);
             long height = catchUp(organisation, spare, 0);
             long end = System.nanoTime() + SWAPPED_WITHIN.toNanos();
@@ -122,7 +122,7 @@ class ReadModelRebuildTask implements ScheduledTask {
      * It never passes the model in use, even one that is stuck: later blocks must take the usual way, which also makes decisions final and publishes
      * events.
      */
-    private long catchUp(OrganisationId organisation, SpareReadModels.Spare spare, long from) {
+    private long catchUp(OrganisationId organisation, EmptyReadModelPool.Spare spare, long from) {
         long last = databases.readOnly(organisation, readModelQueries::cursor).height();
         long height = from;
         while (true) {
@@ -145,7 +145,7 @@ class ReadModelRebuildTask implements ScheduledTask {
     }
 
     /** No web node routes a block meanwhile, so the new model is never older than the one that it replaces. */
-    private Swap swap(OrganisationId organisation, SpareReadModels.Spare spare, long height) {
+    private Swap swap(OrganisationId organisation, EmptyReadModelPool.Spare spare, long height) {
         if (!follows(organisation)) {
             // a damaged model cannot get ahead, and its replacement is the cure
             return spare.swap() ? Swap.DONE : Swap.IN_USE;

@@ -32,15 +32,15 @@ final class VisibleEntryCollector {
     void items(String ref, ItemStateRun run) {
         concerned = true;
         items += run.last() - run.first() + 1L;
-        if (ranges.size() < EntryCertified.RANGES_MAX) {
+        if (ranges.size() < EntryCertifiedEvent.RANGES_MAX) {
             ranges.add(ref + "/" + run.first() + (run.first() == run.last() ? "" : "-" + run.last()));
         }
     }
 
     /** Empty for the entries of strangers. */
-    Optional<EntryCertified> event(Statement statement, EntryPosition line, ChainVisibility slice) {
+    Optional<EntryCertifiedEvent> event(Statement statement, EntryPosition line, ChainVisibility slice) {
         return concerned || slice.own().contains(line.author()) || slice.own().contains(to)
-                ? Optional.of(new EntryCertified(
+                ? Optional.of(new EntryCertifiedEvent(
                         line.entry(),
                         statement.type(),
                         line.height(),

@@ -27,16 +27,16 @@ public class PartQueries {
     }
 
     /** Every part that is or was in an item, in the order of the log; at most {@code rowsMax} rows. */
-    public List<PartUse> partsOf(String ref, int index, int rowsMax) {
+    public List<InstalledPartRange> partsOf(String ref, int index, int rowsMax) {
         return partsOf(ref, new ItemStateRun.Span(index, index), rowsMax);
     }
 
     /** The same for a range of items, item by item. */
-    public List<PartUse> partsOf(String ref, ItemStateRun.Span items, int rowsMax) {
+    public List<InstalledPartRange> partsOf(String ref, ItemStateRun.Span items, int rowsMax) {
         return session.createQuery(
-                        "from PartUse p where p.parentRef = :ref and p.parentIndex between :first and :last"
+                        "from InstalledPartRange p where p.parentRef = :ref and p.parentIndex between :first and :last"
                                 + " order by p.parentIndex, p.id.leafIndex, p.id.partRef, p.id.partFirst",
-                        PartUse.class)
+                        InstalledPartRange.class)
                 .setParameter("ref", ref)
                 .setParameter("first", items.first())
                 .setParameter("last", items.last())
@@ -48,20 +48,20 @@ public class PartQueries {
      * Every item into which the parts are or were built, in the order of the parts' indices; at most {@code rowsMax} rows. A part is in one item at
      * a time. So, of the rows that begin before the first part, only those already taken out and the last one still inside can contain it.
      */
-    public List<PartUse> usesOf(String ref, ItemStateRun.Span parts, int rowsMax) {
-        List<PartUse> uses = new ArrayList<>(session.createQuery(
-                        "from PartUse p where p.id.partRef = :ref and p.outLeaf > 0 and p.id.partFirst < :first"
+    public List<InstalledPartRange> usesOf(String ref, ItemStateRun.Span parts, int rowsMax) {
+        List<InstalledPartRange> uses = new ArrayList<>(session.createQuery(
+                        "from InstalledPartRange p where p.id.partRef = :ref and p.outLeaf > 0 and p.id.partFirst < :first"
                                 + " and p.partLast >= :first order by p.id.partFirst, p.id.leafIndex",
-                        PartUse.class)
+                        InstalledPartRange.class)
                 .setParameter("ref", ref)
                 .setParameter("first", parts.first())
                 .setMaxResults(rowsMax)
                 .list());
         lastBefore(ref, parts.first()).ifPresent(uses::add);
         uses.addAll(session.createQuery(
-                        "from PartUse p where p.id.partRef = :ref and p.id.partFirst between :first and :last"
+                        "from InstalledPartRange p where p.id.partRef = :ref and p.id.partFirst between :first and :last"
                                 + " order by p.id.partFirst",
-                        PartUse.class)
+                        InstalledPartRange.class)
                 .setParameter("ref", ref)
                 .setParameter("first", parts.first())
                 .setParameter("last", parts.last())
@@ -71,11 +71,11 @@ public class PartQueries {
     }
 
     /** The row of parts still inside an item that begins before the index and contains it. */
-    private Optional<PartUse> lastBefore(String ref, int index) {
+    private Optional<InstalledPartRange> lastBefore(String ref, int index) {
         return session.createQuery(
-                        "from PartUse p where p.id.partRef = :ref and p.outLeaf = 0 and p.id.partFirst < :index"
+                        "from InstalledPartRange p where p.id.partRef = :ref and p.outLeaf = 0 and p.id.partFirst < :index"
                                 + " order by p.id.partFirst desc",
-                        PartUse.class)
+                        InstalledPartRange.class)
                 .setParameter("ref", ref)
                 .setParameter("index", index)
                 .setMaxResults(1)
@@ -210,12 +210,12 @@ public class PartQueries {
     }
 
     /** Parts of a batch that are in an item at present. */
-    public List<PartUse> inside(String ref, ItemStateRun.Span parts, String parentRef, int parentIndex) {
+    public List<InstalledPartRange> inside(String ref, ItemStateRun.Span parts, String parentRef, int parentIndex) {
         return session.createQuery(
-                        "from PartUse p where p.parentRef = :parent and p.parentIndex = :index and p.id.partRef = :ref"
+                        "from InstalledPartRange p where p.parentRef = :parent and p.parentIndex = :index and p.id.partRef = :ref"
                                 + " and p.outLeaf = 0 and p.id.partFirst <= :last and p.partLast >= :first"
                                 + " order by p.id.partFirst",
-                        PartUse.class)
+                        InstalledPartRange.class)
                 .setParameter("parent", parentRef)
                 .setParameter("index", parentIndex)
                 .setParameter("ref", ref)

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.channel.casefacts.CaseFactQueries;
-import com.jitrace.app.channel.casefacts.CaseItemLine;
+import com.jitrace.app.channel.casefacts.CaseItemGroup;
 import com.jitrace.app.channel.casefacts.CheckPlace;
-import com.jitrace.app.channel.question.BrandQuestion;
+import com.jitrace.app.channel.question.PartnerCaseQuestion;
 import com.jitrace.app.channel.question.PartnerQuestionService;
 import com.jitrace.app.channel.question.QuestionAnswerService;
 import com.jitrace.app.consumer.report.ProblemReport;
@@ -70,9 +70,9 @@ class CaseworkTest {
         assertThat(WINE.asBrand(() -> partnerQuestionService.ask(id, "Well?", false)))
                 .isEqualTo(CaseStepResult.QUESTION_PENDING);
 
-        BrandQuestion question = question("Where is this bottle?");
+        PartnerCaseQuestion question = question("Where is this bottle?");
         assertThat(question.goods().lines())
-                .extracting(CaseItemLine::items)
+                .extracting(CaseItemGroup::items)
                 .containsExactly(new ItemNumberRange(WINE.ref(), 0, 0));
         assertThat(question.goods().lines().getFirst().places()).containsExactly(new CheckPlace("DE-HH", false));
         assertThat(WINE.asShop(() -> questionAnswerService.answer(question.id(), "On our shelf")))
@@ -116,8 +116,8 @@ class CaseworkTest {
         done(() -> caseworkService.note(id, "We doubt them"));
         done(() -> partnerQuestionService.ask(id, "Only words", false));
 
-        BrandQuestion question = question("Only words");
-        assertThat(question.goods()).isEqualTo(new BrandQuestion.AskedGoods("", "", 0, List.of()));
+        PartnerCaseQuestion question = question("Only words");
+        assertThat(question.goods()).isEqualTo(new PartnerCaseQuestion.AskedGoods("", "", 0, List.of()));
         assertThat(APPLICATION
                         .the(Databases.class)
                         .of(
@@ -238,7 +238,7 @@ class CaseworkTest {
         return WINE.asBrand(() -> caseViewService.find(id)).orElseThrow();
     }
 
-    private BrandQuestion question(String words) {
+    private PartnerCaseQuestion question(String words) {
         return WINE.asShop(() -> questionAnswerService.all(0)).stream()
                 .filter(one -> one.words().equals(words))
                 .findFirst()

@@ -7,7 +7,7 @@ import com.jitrace.app.channel.alert.AlertQueries;
 import com.jitrace.app.channel.detection.ThresholdDryRun;
 import com.jitrace.app.channel.detection.ThresholdService;
 import com.jitrace.app.consumer.scananalysis.AlertThresholds;
-import com.jitrace.app.consumer.scananalysis.CheckIncrement;
+import com.jitrace.app.consumer.scananalysis.CheckCountIncrement;
 import com.jitrace.app.consumer.scananalysis.SuspicionLevel;
 import com.jitrace.app.consumer.scananalysis.SuspicionScore;
 import com.jitrace.app.organisation.account.Role;
@@ -157,8 +157,8 @@ class MillionChecksIT {
     /** Codes that are checked 200 times in 50 days and regions, which is the most that a score remembers. */
     @Test
     void theModelOfACheckCostsLittle() {
-        List<CheckIncrement.Reader> readers = IntStream.range(0, 200)
-                .mapToObj(check -> new CheckIncrement.Reader("XX-" + check / 4))
+        List<CheckCountIncrement.Reader> readers = IntStream.range(0, 200)
+                .mapToObj(check -> new CheckCountIncrement.Reader("XX-" + check / 4))
                 .toList();
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long begin = threads.getCurrentThreadCpuTime();

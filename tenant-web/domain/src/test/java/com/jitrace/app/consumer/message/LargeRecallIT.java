@@ -9,7 +9,7 @@ import com.jitrace.app.consumer.push.TestPushService.Device;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.ReleaseGoods;
+import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
 import com.jitrace.app.supply.recall.RecallService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
@@ -73,7 +73,7 @@ class LargeRecallIT {
                         .asString()
                         .contains("It may burst", owners.get(i).code());
             }
-            assertThat(messages.reach()).isEqualTo(new RecallReach(OWNERS, OWNERS, 0, 0, 0));
+            assertThat(messages.reach()).isEqualTo(new RecallOwnerCounts(OWNERS, OWNERS, 0, 0, 0));
             assertThat(messages.service().connections()).isLessThan(OWNERS / 4);
             ReferenceWork.atMost("the verdicts", (double) verdicts.toMillis(), 25);
             ReferenceWork.atMost("the messages", (double) sent.toMillis(), 420);
@@ -85,7 +85,7 @@ class LargeRecallIT {
         String product = brand.product("Brut");
         TestChannel channel = new TestChannel(brand, brand, product, brand.codes(product, ITEMS));
         for (int first = 0; first < ITEMS; first += RELEASED_AT_ONCE) {
-            ReleaseGoods release = new ReleaseGoods(
+            ReleaseGoodsCommand release = new ReleaseGoodsCommand(
                     channel.items(first, Math.min(ITEMS, first + RELEASED_AT_ONCE) - 1), Optional.empty());
             TestChannel.certified(
                     channel.asBrand(() -> APPLICATION.the(MovementService.class).record(release)));

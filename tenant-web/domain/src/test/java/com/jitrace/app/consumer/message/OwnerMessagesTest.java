@@ -71,7 +71,7 @@ class OwnerMessagesTest {
         done(ownerOf(4).say(OwnersWord.Kind.RENOUNCE));
         Device spared = messages.phoneOf(Language.ENGLISH, ownerOf(10));
         messages.approve(messages.askToRecall(items(0, 9)));
-        assertThat(messages.reach()).isEqualTo(new RecallReach(4, 0, 0, 3, 0));
+        assertThat(messages.reach()).isEqualTo(new RecallOwnerCounts(4, 0, 0, 3, 0));
 
         messages.send();
         messages.sendAfter(Duration.ofMinutes(5));
@@ -79,9 +79,9 @@ class OwnerMessagesTest {
         assertThat(one.take()).singleElement().asString().contains("召回：Brut", "可能爆裂", "#item/" + owner.code());
         assertThat(collector.take()).singleElement().asString().contains("It may burst", "Bring it back", "#items");
         assertThat(spared.take()).isEmpty();
-        assertThat(messages.reach()).isEqualTo(new RecallReach(4, 3, 0, 0, 0));
+        assertThat(messages.reach()).isEqualTo(new RecallOwnerCounts(4, 3, 0, 0, 0));
         lift(items(2, 3));
-        assertThat(messages.reach()).isEqualTo(new RecallReach(2, 2, 0, 0, 0));
+        assertThat(messages.reach()).isEqualTo(new RecallOwnerCounts(2, 2, 0, 0, 0));
     }
 
     @Test
@@ -113,7 +113,7 @@ class OwnerMessagesTest {
                         APPLICATION.the(RecallService.class).named(TestChannel.LOT, Optional.of(channel.product())))
                 .getFirst()));
         messages.send();
-        assertThat(messages.reach()).isEqualTo(new RecallReach(2, 0, 0, 1, 1));
+        assertThat(messages.reach()).isEqualTo(new RecallOwnerCounts(2, 0, 0, 1, 1));
         assertThat(storedContacts()).isOne();
         busy.answer(201);
         messages.sendAfter(Duration.ofMinutes(1));
@@ -252,7 +252,7 @@ class OwnerMessagesTest {
         }
         assertThat(done(ownerSubscriptionService.read(owner.item(), owner.request("subscriptions", "")))
                         .received())
-                .extracting(BrandNews::title)
+                .extracting(OwnerNewsletter::title)
                 .containsExactly("Harvest");
         for (int i = 1; i < BrandNewsService.NEWS_A_WEEK_MAX; i++) {
             assertThat(sendNews("Offer " + i)).isEmpty();

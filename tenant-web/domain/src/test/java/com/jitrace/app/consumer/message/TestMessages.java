@@ -54,7 +54,7 @@ record TestMessages(TestChannel channel, TestPushService service) implements Aut
     }
 
     /** Of the newest recall. */
-    RecallReach reach() {
+    RecallOwnerCounts reach() {
         return channel.asBrand(() -> APPLICATION
                         .the(RecallReachService.class)
                         .count(APPLICATION.the(RecallService.class).published().stream()

@@ -18,7 +18,7 @@ import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.HiddenCodes;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.ReturnGoods;
+import com.jitrace.app.goods.movement.command.ReturnGoodsCommand;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.organisation.account.Role;
@@ -225,7 +225,7 @@ class DisputesTest {
     private void takeBack() {
         TestChannel.certified(WINE.asShop(() -> APPLICATION
                 .the(MovementService.class)
-                .record(new ReturnGoods(bottle, Optional.of(TestChannel.HAMBURG)))));
+                .record(new ReturnGoodsCommand(bottle, Optional.of(TestChannel.HAMBURG)))));
     }
 
     private VerdictWording wording() {

@@ -11,8 +11,8 @@ import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.HiddenCodes;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.ReturnGoods;
-import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.movement.command.ReturnGoodsCommand;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
@@ -42,7 +42,7 @@ class ItemClaimServiceTest {
         TestOwner inAShop = TestOwner.buyer();
         TestChannel.certified(BAGS.asBrand(() -> APPLICATION
                 .the(MovementService.class)
-                .record(new SellGoods(only(inAShop), new PlaceInput("DE-HH", "Hamburg")))));
+                .record(new SellGoodsCommand(only(inAShop), new PlaceInput("DE-HH", "Hamburg")))));
         done(inAShop.claim());
         done(buyer.claim());
 
@@ -56,7 +56,7 @@ class ItemClaimServiceTest {
                         .state())
                 .isEqualTo(VerdictState.SOLD);
         assertThat(BAGS.asBrand(() ->
-                        APPLICATION.the(MovementService.class).record(new SellGoods(only(buyer), TestChannel.LYON))))
+                        APPLICATION.the(MovementService.class).record(new SellGoodsCommand(only(buyer), TestChannel.LYON))))
                 .isInstanceOf(RecordingResult.NotRecorded.class);
     }
 
@@ -64,7 +64,7 @@ class ItemClaimServiceTest {
     void aShopIsToldAtOnceThatAnOwnedItemCannotBeTakenBack() {
         done(buyer.claim());
         assertThat(BAGS.asBrand(() ->
-                        APPLICATION.the(MovementService.class).record(new ReturnGoods(only(buyer), Optional.empty()))))
+                        APPLICATION.the(MovementService.class).record(new ReturnGoodsCommand(only(buyer), Optional.empty()))))
                 .isInstanceOfSatisfying(
                         RecordingResult.NotRecorded.class,
                         not -> assertThat(not.refusals())
@@ -88,13 +88,13 @@ class ItemClaimServiceTest {
         done(buyer.say(OwnersWord.Kind.RENOUNCE));
         assertThat(buyer.item().verdict().owner()).isEmpty();
         TestChannel.certified(
-                BAGS.asBrand(() -> movementService.record(new ReturnGoods(only(buyer), Optional.empty()))));
-        TestChannel.certified(BAGS.asBrand(() -> movementService.record(new SellGoods(only(buyer), TestChannel.LYON))));
+                BAGS.asBrand(() -> movementService.record(new ReturnGoodsCommand(only(buyer), Optional.empty()))));
+        TestChannel.certified(BAGS.asBrand(() -> movementService.record(new SellGoodsCommand(only(buyer), TestChannel.LYON))));
         TestOwner next = buyer.another();
         done(next.claimByReceipt(BAGS.asBrand(next::receiptCode)));
         assertThat(next.owns()).isTrue();
         assertThat(next.item().verdict().sale().map(Verdict.Sale::region)).contains("FR-ARA");
-        assertThat(BAGS.asBrand(() -> movementService.record(new ReturnGoods(only(next), Optional.empty()))))
+        assertThat(BAGS.asBrand(() -> movementService.record(new ReturnGoodsCommand(only(next), Optional.empty()))))
                 .isInstanceOf(RecordingResult.NotRecorded.class);
     }
 
@@ -143,9 +143,9 @@ class ItemClaimServiceTest {
     @Test
     void theHiddenCodeOfAnItemThatWasTakenBackIsNotEnough() {
         MovementService movementService = APPLICATION.the(MovementService.class);
-        TestChannel.certified(BAGS.asBrand(() -> movementService.record(new SellGoods(only(buyer), TestChannel.LYON))));
+        TestChannel.certified(BAGS.asBrand(() -> movementService.record(new SellGoodsCommand(only(buyer), TestChannel.LYON))));
         TestChannel.certified(
-                BAGS.asBrand(() -> movementService.record(new ReturnGoods(only(buyer), Optional.empty()))));
+                BAGS.asBrand(() -> movementService.record(new ReturnGoodsCommand(only(buyer), Optional.empty()))));
         BAGS.ship(only(buyer));
         assertThat(buyer.claim()).isEqualTo(OwnerRefusal.CODE_KNOWN.answer());
     }

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.goods.code.HiddenCodes;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.ReleaseGoods;
-import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.governance.customer.CustomerAccount;
 import com.jitrace.app.governance.customer.CustomerAccountService;
 import com.jitrace.app.governance.customer.CustomerSuspensionService;
@@ -105,7 +105,7 @@ class ItemRecoveryServiceTest {
         String product = brand.product("Heirloom");
         TestChannel made = new TestChannel(brand, brand, product, brand.codes(product, 1));
         TestChannel.certified(made.asBrand(() ->
-                APPLICATION.the(MovementService.class).record(new ReleaseGoods(made.items(0, 0), Optional.empty()))));
+                APPLICATION.the(MovementService.class).record(new ReleaseGoodsCommand(made.items(0, 0), Optional.empty()))));
         TestOwner heir = TestOwner.of(made.code(0));
         done(heir.another().claim());
         done(itemRecoveryService.ask(heir.item(), HiddenCodes.of(heir.item().issued()), heir.key(), "receipt 18"));
@@ -141,9 +141,9 @@ class ItemRecoveryServiceTest {
         TestChannel made = new TestChannel(brand, brand, product, brand.codes(product, 1));
         MovementService movementService = APPLICATION.the(MovementService.class);
         TestChannel.certified(
-                made.asBrand(() -> movementService.record(new ReleaseGoods(made.items(0, 0), Optional.empty()))));
+                made.asBrand(() -> movementService.record(new ReleaseGoodsCommand(made.items(0, 0), Optional.empty()))));
         TestChannel.certified(
-                made.asBrand(() -> movementService.record(new SellGoods(made.items(0, 0), TestChannel.HAMBURG))));
+                made.asBrand(() -> movementService.record(new SellGoodsCommand(made.items(0, 0), TestChannel.HAMBURG))));
         APPLICATION.clock().move(Duration.ofHours(2));
 
         TestOwner heir = TestOwner.of(made.code(0));

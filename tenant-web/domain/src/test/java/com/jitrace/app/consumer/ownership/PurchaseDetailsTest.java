@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.ownership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.verification.CityText;
+import com.jitrace.app.consumer.verification.RecordedCityName;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
 import java.time.LocalDate;
@@ -28,7 +28,7 @@ class PurchaseDetailsTest {
     void eachChineseCityIsRecordedUnderANameThatLeadsBackToIt() {
         assertThat(AdministrativeDivisions.citiesIn("CN").stream().filter(AdministrativeDivisions::known))
                 .hasSizeGreaterThan(333)
-                .allSatisfy(city -> assertThat(recorded(AreaHierarchy.region(city), CityText.of(city))
+                .allSatisfy(city -> assertThat(recorded(AreaHierarchy.region(city), RecordedCityName.of(city))
                                 .flatMap(name -> AdministrativeDivisions.of(AreaHierarchy.region(city), name)))
                         .contains(city));
     }

@@ -99,10 +99,10 @@ class ChannelSumsTest {
         Sql old = Sql.of(
                 "SELECT COUNT(*) FROM channel_sum WHERE first_day < ?", today() - CheckBulkWriteRepository.KEPT_DAYS);
         store(List.of(check(
-                1, today() - CheckBulkWriteRepository.KEPT_DAYS - 1, new CheckIncrement.Reader("IT-25"), "IT-25")));
+                1, today() - CheckBulkWriteRepository.KEPT_DAYS - 1, new CheckCountIncrement.Reader("IT-25"), "IT-25")));
         assertThat(DATABASES.read(brand.id(), old::number)).isPositive();
 
-        store(List.of(check(1, today(), new CheckIncrement.Reader("FR-GES"), "FR-GES")));
+        store(List.of(check(1, today(), new CheckCountIncrement.Reader("FR-GES"), "FR-GES")));
 
         assertThat(DATABASES.read(brand.id(), old::number)).isZero();
         assertSumsAreRight();
@@ -111,8 +111,8 @@ class ChannelSumsTest {
     @Test
     void aCheckOfTomorrowDoesNotHideItsItemToday() {
         store(List.of(
-                check(1, today(), new CheckIncrement.Reader("IT-25"), "IT-25"),
-                check(1, today() + 1, new CheckIncrement.Reader("FR-GES"), "FR-GES")));
+                check(1, today(), new CheckCountIncrement.Reader("IT-25"), "IT-25"),
+                check(1, today() + 1, new CheckCountIncrement.Reader("FR-GES"), "FR-GES")));
 
         assertThat(brand.as(Role.BRAND_USER, () -> CHANNELS.outside(all(1))).items())
                 .isOne();
@@ -145,9 +145,9 @@ class ChannelSumsTest {
             long day = today() - random.nextInt(days);
             String area = CITIES.get(random.nextInt(CITIES.size()));
             String other = CITIES.get(random.nextInt(CITIES.size() - 1));
-            CountedCheck named = check(item, day, new CheckIncrement.Reader(AreaHierarchy.region(area)), area);
+            CountedCheck named = check(item, day, new CheckCountIncrement.Reader(AreaHierarchy.region(area)), area);
             CountedCheck guessed = new CountedCheck(
-                    named.item(), day, new CheckIncrement.Reader(""), AreaHierarchy.region(area), named.source());
+                    named.item(), day, new CheckCountIncrement.Reader(""), AreaHierarchy.region(area), named.source());
             checks.addAll(
                     switch (random.nextInt(4)) {
                         case 0 -> List.of(named);
@@ -155,13 +155,13 @@ class ChannelSumsTest {
                         case 2 ->
                             List.of(
                                     guessed,
-                                    later(guessed, new CheckIncrement.Placed(AreaHierarchy.region(other)), other));
+                                    later(guessed, new CheckCountIncrement.Placed(AreaHierarchy.region(other)), other));
                         default ->
                             List.of(
                                     named,
                                     later(
                                             named,
-                                            new CheckIncrement.Corrected(AreaHierarchy.region(other), named.location()),
+                                            new CheckCountIncrement.Corrected(AreaHierarchy.region(other), named.location()),
                                             other));
                     });
         }
@@ -173,7 +173,7 @@ class ChannelSumsTest {
         APPLICATION.the(CheckWriter.class).store(brand.id(), checks);
     }
 
-    private static CountedCheck later(CountedCheck first, CheckIncrement addition, String area) {
+    private static CountedCheck later(CountedCheck first, CheckCountIncrement addition, String area) {
         return new CountedCheck(
                 first.item(),
                 first.epochDay(),
@@ -184,7 +184,7 @@ class ChannelSumsTest {
     }
 
     /** The first partner has the most items, but only two networks check them. */
-    private CountedCheck check(int item, long day, CheckIncrement addition, String area) {
+    private CountedCheck check(int item, long day, CheckCountIncrement addition, String area) {
         int partner = item % 3 == 0 ? 0 : item % PARTNERS;
         ItemExpectedLocation way = new ItemExpectedLocation(
                 "%032d".formatted(partner), true, "CN-4403", Set.of("CN-4403"), false, false, GoodsMarkKind.NONE);

@@ -19,9 +19,9 @@ class RepeatedLoadFilterTest {
 
     @Test
     void aDeviceIsOneCheckADay() {
-        assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.NONE)).contains(new CheckIncrement.Reader(""));
+        assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.NONE)).contains(new CheckCountIncrement.Reader(""));
         assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.NONE)).isEmpty();
-        assertThat(devices.visit(DAY + 1, ITEM, PHONE, CheckLocation.NONE)).contains(new CheckIncrement.Reader(""));
+        assertThat(devices.visit(DAY + 1, ITEM, PHONE, CheckLocation.NONE)).contains(new CheckCountIncrement.Reader(""));
     }
 
     @Test
@@ -46,9 +46,9 @@ class RepeatedLoadFilterTest {
 
     @Test
     void aPlaceThatIsToldLaterIsAddedToTheSameCheckOnce() {
-        assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.NONE)).contains(new CheckIncrement.Reader(""));
+        assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.NONE)).contains(new CheckCountIncrement.Reader(""));
         assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.named("DE-HH")))
-                .contains(new CheckIncrement.Placed("DE-HH"));
+                .contains(new CheckCountIncrement.Placed("DE-HH"));
         assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.named("DE-HH")))
                 .isEmpty();
         assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.NONE)).isEmpty();
@@ -58,10 +58,10 @@ class RepeatedLoadFilterTest {
     void aDeviceCanCorrectItsPlaceTwice() {
         CheckLocation province = CheckLocation.named("CN-GD");
         CheckLocation position = CheckLocation.located(List.of("CN-3506"));
-        assertThat(devices.visit(DAY, ITEM, PHONE, province)).contains(new CheckIncrement.Reader("CN-GD"));
-        assertThat(devices.visit(DAY, ITEM, PHONE, position)).contains(new CheckIncrement.Corrected("CN-FJ", province));
+        assertThat(devices.visit(DAY, ITEM, PHONE, province)).contains(new CheckCountIncrement.Reader("CN-GD"));
+        assertThat(devices.visit(DAY, ITEM, PHONE, position)).contains(new CheckCountIncrement.Corrected("CN-FJ", province));
         assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.named("CN-4405")))
-                .contains(new CheckIncrement.Corrected("CN-GD", position));
+                .contains(new CheckCountIncrement.Corrected("CN-GD", position));
         assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.named("CN-4403")))
                 .isEmpty();
     }
@@ -76,7 +76,7 @@ class RepeatedLoadFilterTest {
 
     @Test
     void oneSubnetAddsTwoChecksAndOneRegionADay() {
-        List<CheckIncrement> counted = IntStream.range(0, 50)
+        List<CheckCountIncrement> counted = IntStream.range(0, 50)
                 .mapToObj(i -> devices.visit(
                         DAY,
                         ITEM,
@@ -85,6 +85,6 @@ class RepeatedLoadFilterTest {
                 .flatMap(Optional::stream)
                 .toList();
 
-        assertThat(counted).containsExactly(new CheckIncrement.Reader("DE-HH"), new CheckIncrement.Reader(""));
+        assertThat(counted).containsExactly(new CheckCountIncrement.Reader("DE-HH"), new CheckCountIncrement.Reader(""));
     }
 }

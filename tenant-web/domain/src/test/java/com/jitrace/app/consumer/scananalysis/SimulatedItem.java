@@ -19,7 +19,7 @@ final class SimulatedItem {
     private static final CheckedItem UNRELEASED = item(ItemState.ISSUED);
     private static final CheckedItem RELEASED = item(ItemState.RELEASED);
 
-    record PageView(double day, long subnet, int browser, int region, Optional<CheckIncrement.HiddenCode> typed) {}
+    record PageView(double day, long subnet, int browser, int region, Optional<CheckCountIncrement.HiddenCode> typed) {}
 
     /**
      * What the product made of the visits.
@@ -63,7 +63,7 @@ final class SimulatedItem {
                 views.stream().sorted(Comparator.comparingDouble(PageView::day)).toList()) {
             long day = 20_000 + (long) Math.floor(view.day());
             PageVisit visit = new PageVisit(address(view), "browser " + view.browser(), true);
-            for (CheckIncrement addition : additions(devices, day, view, visit)) {
+            for (CheckCountIncrement addition : additions(devices, day, view, visit)) {
                 history = history.plus(
                         new CountedCheck(view.day() < 0 ? UNRELEASED : RELEASED, day, addition, "", visit.source()),
                         sourceHash(view),
@@ -92,9 +92,9 @@ final class SimulatedItem {
                 new OrganisationId("0".repeat(32)), "7F3KQ", 0, "", "", stage, 0, ItemExpectedLocation.UNKNOWN);
     }
 
-    private static List<CheckIncrement> additions(
+    private static List<CheckCountIncrement> additions(
             RepeatedLoadFilter devices, long day, PageView view, PageVisit visit) {
-        List<CheckIncrement> all = new ArrayList<>();
+        List<CheckCountIncrement> all = new ArrayList<>();
         devices.visit(day, "item", visit, CheckLocation.NONE).ifPresent(all::add);
         if (view.region() != NO_REGION) {
             devices.visit(day, "item", visit, CheckLocation.named("R-" + view.region()))

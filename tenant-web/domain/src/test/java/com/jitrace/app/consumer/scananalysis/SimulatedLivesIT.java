@@ -166,7 +166,7 @@ class SimulatedLivesIT {
                 if (!sighting.abroad()) {
                     there.add(sighting.item());
                 }
-                LotSightings lot = new LotSightings(placed.size(), outside.size(), abroad.size(), 0, 0, 0);
+                LotSightingCounts lot = new LotSightingCounts(placed.size(), outside.size(), abroad.size(), 0, 0, 0);
                 DestinationCheckShare share = new DestinationCheckShare(there.size(), placed.size());
                 if (lot.isDiverted(AlertThresholds.DEFAULT)
                         || (share.reaches(AlertThresholds.DEFAULT)

@@ -72,7 +72,7 @@ final class SimulatedPeople {
         scan(who, day, where, where * 1_000L + random.nextInt(SUBNETS_OF_A_REGION), Optional.empty());
     }
 
-    private void scan(Person who, double day, int where, long subnet, Optional<CheckIncrement.HiddenCode> typed) {
+    private void scan(Person who, double day, int where, long subnet, Optional<CheckCountIncrement.HiddenCode> typed) {
         int named = !chance(WRONG_PLACE) ? where : chance(0.5) ? near(where) : anywhere();
         item.views.add(new SimulatedItem.PageView(
                 day,
@@ -133,13 +133,13 @@ final class SimulatedPeople {
         }
     }
 
-    private Optional<CheckIncrement.HiddenCode> claim(double day) {
+    private Optional<CheckCountIncrement.HiddenCode> claim(double day) {
         if (chance(HIDDEN_CODE_MISTYPED)) {
-            return Optional.of(CheckIncrement.HiddenCode.WRONG);
+            return Optional.of(CheckCountIncrement.HiddenCode.WRONG);
         } else if (day < item.claimed) {
             item.claimed = Math.max(day + 0.001, 0);
             return Optional.empty();
         }
-        return Optional.of(CheckIncrement.HiddenCode.SECOND_CLAIM);
+        return Optional.of(CheckCountIncrement.HiddenCode.SECOND_CLAIM);
     }
 }

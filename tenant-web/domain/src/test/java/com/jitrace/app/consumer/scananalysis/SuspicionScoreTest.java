@@ -76,12 +76,12 @@ class SuspicionScoreTest {
     void wrongHiddenCodesAlertTheBrandButOnlyRightOnesWarnConsumers() {
         check(0, 3, "");
         check(1, 3, "");
-        LongStream.range(2, 9).forEach(day -> add(day, CheckIncrement.HiddenCode.WRONG));
+        LongStream.range(2, 9).forEach(day -> add(day, CheckCountIncrement.HiddenCode.WRONG));
         assertThat(score.level()).isEqualTo(SuspicionLevel.ALERT);
 
         score = SuspicionScore.ZERO;
-        add(0, CheckIncrement.HiddenCode.SECOND_CLAIM);
-        add(1, CheckIncrement.HiddenCode.SECOND_CLAIM);
+        add(0, CheckCountIncrement.HiddenCode.SECOND_CLAIM);
+        add(1, CheckCountIncrement.HiddenCode.SECOND_CLAIM);
         assertThat(score.level()).isEqualTo(SuspicionLevel.AMBER);
     }
 
@@ -105,11 +105,11 @@ class SuspicionScoreTest {
 
     private void check(long day, int times, String region) {
         for (int i = 0; i < times; i++) {
-            add(day, new CheckIncrement.Reader(region));
+            add(day, new CheckCountIncrement.Reader(region));
         }
     }
 
-    private void add(long day, CheckIncrement addition) {
+    private void add(long day, CheckCountIncrement addition) {
         score = score.on(DAY + day).plus(addition, false, thresholds);
     }
 }

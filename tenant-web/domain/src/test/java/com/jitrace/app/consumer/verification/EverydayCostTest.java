@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.testing.DatabaseWork;
 import com.jitrace.app.testing.TestApplication;
@@ -73,6 +73,6 @@ class EverydayCostTest {
     private RecordingResult sell(TestChannel channel, int item) {
         return channel.asShop(() -> application
                 .the(MovementService.class)
-                .record(new SellGoods(channel.items(item, item), TestChannel.HAMBURG)));
+                .record(new SellGoodsCommand(channel.items(item, item), TestChannel.HAMBURG)));
     }
 }

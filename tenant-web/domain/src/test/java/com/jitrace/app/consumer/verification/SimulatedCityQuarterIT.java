@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFilter;
 import com.jitrace.app.channel.alert.AlertQueries;
-import com.jitrace.app.channel.alert.AlertRaised;
+import com.jitrace.app.channel.alert.AlertRaisedEvent;
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
@@ -115,7 +115,7 @@ class SimulatedCityQuarterIT {
         APPLICATION.deliverEvents();
     }
 
-    private void answer(ItemFacts facts, SimulatedDealers.Scan scan, SimulatedCounting counting) {
+    private void answer(VerdictItemFacts facts, SimulatedDealers.Scan scan, SimulatedCounting counting) {
         SimulatedDealers.Bottle bottle = scan.bottle();
         honestWarnings +=
                 !bottle.diverted() && Set.of("amber", "red").contains(SimulatedVerdicts.colour(facts, scan.location()))
@@ -136,7 +136,7 @@ class SimulatedCityQuarterIT {
     }
 
     /** The bottle left the distillery two weeks ago, and its dealer has recorded nothing. */
-    private ItemFacts facts(SimulatedDealers.Scan scan) {
+    private VerdictItemFacts facts(SimulatedDealers.Scan scan) {
         SimulatedDealers.Bottle bottle = scan.bottle();
         String dealer = bottle.dealer().party();
         long now = Duration.ofDays(firstDay + scan.day()).toMillis();
@@ -160,7 +160,7 @@ class SimulatedCityQuarterIT {
                 Long.MAX_VALUE);
         SalesTerritoryFinder territories =
                 new SalesTerritoryFinder("brand", "baijiu", Optional.empty(), List.of(authorisation), now);
-        return new ItemFacts(
+        return new VerdictItemFacts(
                 state,
                 bottle.ref(),
                 false,
@@ -188,7 +188,7 @@ class SimulatedCityQuarterIT {
                 brand.id(),
                 session -> Sql.of(
                                 "SELECT SUBSTRING_INDEX(event_key, ' ', 1) FROM domain_event WHERE type = ? AND event_key NOT LIKE '% WEAK'",
-                                AlertRaised.TYPE)
+                                AlertRaisedEvent.TYPE)
                         .list(session, row -> row.getLong(1))
                         .stream()
                         .filter(pressing::add)

@@ -11,7 +11,7 @@ import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
-import com.jitrace.app.consumer.scananalysis.CheckIncrement;
+import com.jitrace.app.consumer.scananalysis.CheckCountIncrement;
 import com.jitrace.app.consumer.scananalysis.CheckWriter;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.CountedCheck;
@@ -20,7 +20,7 @@ import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
-import com.jitrace.app.goods.mark.GoodsMarked;
+import com.jitrace.app.goods.mark.GoodsMarkedEvent;
 import com.jitrace.app.goods.mark.MarkedGoods;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Role;
@@ -138,7 +138,7 @@ class SimulatedQuarterIT {
 
     private void markStolen(SimulatedMarket.Lot lot) {
         lossIds.put(lot, databases.inTransaction(brand.id(), () -> {
-            APPLICATION.the(EventPublisher.class).publish(new GoodsMarked(lot.ref()));
+            APPLICATION.the(EventPublisher.class).publish(new GoodsMarkedEvent(lot.ref()));
             return APPLICATION
                     .the(GoodsMarkRepository.class)
                     .add(
@@ -148,7 +148,7 @@ class SimulatedQuarterIT {
     }
 
     private CountedCheck answer(SimulatedMarket.Scan scan) {
-        ItemFacts facts = facts(scan);
+        VerdictItemFacts facts = facts(scan);
         String colour = SimulatedVerdicts.colour(facts, CheckLocation.named(scan.typed()));
         honestWarnings += scan.honest() && (colour.equals("amber") || colour.equals("red")) ? 1 : 0;
         assertThat(colour.equals("green")
@@ -167,12 +167,12 @@ class SimulatedQuarterIT {
                         facts.saleLeaf(),
                         facts.way()),
                 firstDay + scan.day(),
-                new CheckIncrement.Reader(scan.typed()),
+                new CheckCountIncrement.Reader(scan.typed()),
                 scan.guessed(),
                 scan.source());
     }
 
-    private ItemFacts facts(SimulatedMarket.Scan scan) {
+    private VerdictItemFacts facts(SimulatedMarket.Scan scan) {
         SimulatedMarket.Item item = scan.item();
         SimulatedMarket.Lot lot = item.lot();
         long now = Duration.ofDays(firstDay + scan.day()).toMillis();
@@ -200,7 +200,7 @@ class SimulatedQuarterIT {
                         Long.MAX_VALUE)),
                 now);
         boolean stolen = lossIds.containsKey(lot) && item.index() < SimulatedMarket.PALLET_ITEMS;
-        return new ItemFacts(
+        return new VerdictItemFacts(
                 state,
                 lot.ref(),
                 false,

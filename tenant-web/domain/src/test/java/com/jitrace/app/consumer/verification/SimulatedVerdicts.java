@@ -10,7 +10,7 @@ final class SimulatedVerdicts {
     private SimulatedVerdicts() {}
 
     /** The colour of the page that a consumer reads there. */
-    static String colour(ItemFacts facts, CheckLocation location) {
+    static String colour(VerdictItemFacts facts, CheckLocation location) {
         VerdictRules rules = VerdictRules.of(facts, location);
         return VerdictVariant.of(new Verdict(
                         rules.state(),

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import com.jitrace.app.consumer.scananalysis.CodeCopyMark;
 import com.jitrace.app.consumer.scananalysis.ScoreCause;
-import com.jitrace.app.consumer.scananalysis.SourceContributions;
+import com.jitrace.app.consumer.scananalysis.SourceNetworkCheckCounts;
 import com.jitrace.app.consumer.scananalysis.SuspicionLevel;
 import com.jitrace.app.consumer.scananalysis.SuspicionScore;
 import com.jitrace.app.consumer.unsealing.SealStatus;
@@ -39,7 +39,7 @@ class VerdictRulesTest {
                     Map.of(ScoreCause.READER, 60.0), SuspicionScore.ZERO.day(), List.of(), 2, 0, SuspicionLevel.AMBER),
             CodeCopyMark.NONE,
             0,
-            SourceContributions.NONE);
+            SourceNetworkCheckCounts.NONE);
     private static final long NOW = 1_790_000_000_000L;
 
     private String status = ItemState.RELEASED;
@@ -176,7 +176,7 @@ class VerdictRulesTest {
         SuspicionScore score =
                 new SuspicionScore(WORN.score().points(), SuspicionScore.ZERO.day(), List.of(), 2, secondClaims, level);
         history =
-                new CheckHistory(12, List.of(), "2026-10", WORN.sinceSale(), score, mark, 0, SourceContributions.NONE);
+                new CheckHistory(12, List.of(), "2026-10", WORN.sinceSale(), score, mark, 0, SourceNetworkCheckCounts.NONE);
 
         assertThat(judge("FR-GES").state()).isEqualTo(state);
         assertThat(said("FR-GES", Question.HISTORY)).isEqualTo(reason);
@@ -215,7 +215,7 @@ class VerdictRulesTest {
 
     private static CheckHistory checked(int times, CodeCopyMark mark) {
         return new CheckHistory(
-                times, List.of(), "2026-10", WORN.sinceSale(), SuspicionScore.ZERO, mark, 0, SourceContributions.NONE);
+                times, List.of(), "2026-10", WORN.sinceSale(), SuspicionScore.ZERO, mark, 0, SourceNetworkCheckCounts.NONE);
     }
 
     private void heldIn(String territory) {
@@ -324,7 +324,7 @@ class VerdictRulesTest {
         ItemState state = ItemState.UNTOLD.withStatus(status).withCustodian(holder);
         Verdict.Record record = new Verdict.Record(1, NOW - age, NOW, List.of());
         SalesTerritoryFinder territories = new SalesTerritoryFinder("brand", "product", sheet, sellers, NOW);
-        ItemFacts facts = new ItemFacts(
+        VerdictItemFacts facts = new VerdictItemFacts(
                 state,
                 "",
                 retired,

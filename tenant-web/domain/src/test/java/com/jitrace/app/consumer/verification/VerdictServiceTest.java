@@ -7,7 +7,7 @@ import com.jitrace.app.consumer.scananalysis.CodeCopyMark;
 import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
@@ -28,7 +28,7 @@ class VerdictServiceTest {
     @BeforeAll
     static void sellThree() {
         TestChannel.certified(BOTTLES.asBrand(() ->
-                APPLICATION.the(MovementService.class).record(new SellGoods(BOTTLES.items(0, 2), TestChannel.LYON))));
+                APPLICATION.the(MovementService.class).record(new SellGoodsCommand(BOTTLES.items(0, 2), TestChannel.LYON))));
     }
 
     @Test

@@ -20,19 +20,19 @@ class ChatCredentialsTest {
     /** The expected values were computed with Python's hmac module. */
     @Test
     void signaturesFollowTheServicesRecipes() {
-        assertThat(access(ChatFormat.DINGTALK).request(MESSAGE, NOW).address())
+        assertThat(access(ChatServiceKind.DINGTALK).request(MESSAGE, NOW).address())
                 .hasToString(
                         "https://chat.example/send?access_token=abc&timestamp=1798361000123&sign=JKzvufenhQBURMk5KngtCV0iuqPRV9EJVNOUyobx0y4%3D");
         JsonObject body = JsonFactory.read(
-                new String(access(ChatFormat.FEISHU).request(MESSAGE, NOW).body(), StandardCharsets.UTF_8));
+                new String(access(ChatServiceKind.FEISHU).request(MESSAGE, NOW).body(), StandardCharsets.UTF_8));
         assertThat(body.getString("timestamp")).isEqualTo("1798361000");
         assertThat(body.getString("sign")).isEqualTo("KznRbVi/Oo9aY/ygxLA6nEloX4EWIGlfqwPTaTHHa28=");
     }
 
     @Test
     void slackFormatsNothingAndTeamsOpensTheLink() {
-        assertThat(ChatFormat.SLACK.body(MESSAGE).build().getBoolean("mrkdwn")).isFalse();
-        assertThat(ChatFormat.TEAMS.body(MESSAGE).build().toString())
+        assertThat(ChatServiceKind.SLACK.body(MESSAGE).build().getBoolean("mrkdwn")).isFalse();
+        assertThat(ChatServiceKind.TEAMS.body(MESSAGE).build().toString())
                 .contains("\"selectAction\":{\"type\":\"Action.OpenUrl\",\"url\":\"https://trace.example/console/\"}");
     }
 
@@ -50,16 +50,16 @@ class ChatCredentialsTest {
                 "{\"errcode\":0"
             })
     void onlyTheCodeZeroIsASuccess(String body) {
-        assertThat(ChatFormat.WECOM.refuses(new OutboundResponse(200, Map.of(), body.getBytes(StandardCharsets.UTF_8))))
+        assertThat(ChatServiceKind.WECOM.refuses(new OutboundResponse(200, Map.of(), body.getBytes(StandardCharsets.UTF_8))))
                 .isTrue();
     }
 
     @Test
     void itsTextHasNoSecret() {
-        assertThat(access(ChatFormat.DINGTALK)).hasToString("DINGTALK https://chat.example/…");
+        assertThat(access(ChatServiceKind.DINGTALK)).hasToString("DINGTALK https://chat.example/…");
     }
 
-    private static ChatCredentials access(ChatFormat format) {
+    private static ChatCredentials access(ChatServiceKind format) {
         return new ChatCredentials(format, "https://chat.example/send?access_token=abc", TestChat.SECRET);
     }
 }

@@ -15,7 +15,7 @@ import com.jitrace.app.organisation.notification.Notifier;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.quality.FaultSeverity;
-import com.jitrace.app.supply.quality.NoticeReceived;
+import com.jitrace.app.supply.quality.NoticeReceivedEvent;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.text.Language;
@@ -55,7 +55,7 @@ class SendingToChatsTest {
 
     @ParameterizedTest
     @EnumSource
-    void aNotificationAppearsOnceWithItsLinkInTheChosenLanguage(ChatFormat format) {
+    void aNotificationAppearsOnceWithItsLinkInTheChosenLanguage(ChatServiceKind format) {
         TestChat chat = add(format, Language.CHINESE);
         StoredEvent event = event();
         for (int delivery = 0; delivery < 2; delivery++) {
@@ -70,7 +70,7 @@ class SendingToChatsTest {
 
     @ParameterizedTest
     @EnumSource
-    void aPartnersWordsCallNobodyAndBeginNoLine(ChatFormat format) {
+    void aPartnersWordsCallNobodyAndBeginNoLine(ChatServiceKind format) {
         TestChat chat = add(format, Language.ENGLISH);
         tell("<!channel> <@all>\n<at user_id=\"all\"></at> &lt;");
         APPLICATION.sendWebhooks();
@@ -78,12 +78,12 @@ class SendingToChatsTest {
         assertThat(text)
                 .doesNotContain("<")
                 .hasLineCount(2)
-                .contains(format == ChatFormat.SLACK ? "&amp;lt;" : "＜@all>");
+                .contains(format == ChatServiceKind.SLACK ? "&amp;lt;" : "＜@all>");
     }
 
     @ParameterizedTest
     @EnumSource
-    void aRefusedMessageIsLoggedWithoutTheAddressAndSentAfterTheRepair(ChatFormat format) {
+    void aRefusedMessageIsLoggedWithoutTheAddressAndSentAfterTheRepair(ChatServiceKind format) {
         TestChat chat = add(format, Language.ENGLISH);
         chat.token = "the-robot-was-replaced";
         tell("L8");
@@ -102,14 +102,14 @@ class SendingToChatsTest {
 
     @ParameterizedTest
     @EnumSource
-    void aServiceThatSaysTooFastIsLeftAloneAndThenGetsEverything(ChatFormat format) {
+    void aServiceThatSaysTooFastIsLeftAloneAndThenGetsEverything(ChatServiceKind format) {
         TestChat chat = add(format, Language.ENGLISH);
         chat.tooFast = true;
         tell("first");
         APPLICATION.sendWebhooks();
         chat.tooFast = false;
         tell("second");
-        pass(Duration.ofMinutes(format == ChatFormat.DINGTALK ? 10 : 1).minusSeconds(1));
+        pass(Duration.ofMinutes(format == ChatServiceKind.DINGTALK ? 10 : 1).minusSeconds(1));
         assertThat(chat.calls()).isEqualTo(1);
         pass(Duration.ofSeconds(1));
         assertThat(chat.take()).singleElement().asString().contains("first", "second");
@@ -117,7 +117,7 @@ class SendingToChatsTest {
 
     @Test
     void aBacklogIsMergedInItsOrderAndPaced() {
-        TestChat chat = add(ChatFormat.WECOM, Language.CHINESE);
+        TestChat chat = add(ChatServiceKind.WECOM, Language.CHINESE);
         List<String> lots =
                 IntStream.range(0, 40).mapToObj(lot -> "批号<" + lot + "号").toList();
         lots.forEach(SendingToChatsTest::tell);
@@ -135,14 +135,14 @@ class SendingToChatsTest {
 
     @Test
     void onlyChosenTopicsForGroupsOfThisOrganisationAreSent() {
-        TestChat all = add(ChatFormat.SLACK, Language.ENGLISH);
-        TestChat supply = new TestChat(ChatFormat.WECOM, APPLICATION.clock());
+        TestChat all = add(ChatServiceKind.SLACK, Language.ENGLISH);
+        TestChat supply = new TestChat(ChatServiceKind.WECOM, APPLICATION.clock());
         chats.add(supply);
-        asAdmin(() -> webhookService.add(new ChatForm(
+        asAdmin(() -> webhookService.add(new ChatWebhookForm(
                 "",
                 supply.url(),
                 "",
-                new ChatSettings(ChatFormat.WECOM, Language.ENGLISH, List.of(NotificationTopic.SUPPLY)))));
+                new ChatSettings(ChatServiceKind.WECOM, Language.ENGLISH, List.of(NotificationTopic.SUPPLY)))));
         send(NotificationRecipients.person(BRAND.person(Role.BRAND_ADMIN).accountId())
                 .get("quality.answered", "personal", LINK));
         send(STAFF.get("security.end", "security", LINK));
@@ -161,12 +161,12 @@ class SendingToChatsTest {
 
     @Test
     void aCriticalNoticeSaysSoAndAnOlderEventHasNoSeverity() {
-        TestChat chat = add(ChatFormat.FEISHU, Language.ENGLISH);
+        TestChat chat = add(ChatServiceKind.FEISHU, Language.ENGLISH);
         APPLICATION.the(Databases.class).inTransaction(BRAND.id(), () -> {
             APPLICATION
                     .the(EventPublisher.class)
-                    .publish(new NoticeReceived("a".repeat(32), "Kugel", "L9", FaultSeverity.CRITICAL));
-            APPLICATION.the(EventPublisher.class).publish(new NoticeReceived("b".repeat(32), "Kugel", "L10", null));
+                    .publish(new NoticeReceivedEvent("a".repeat(32), "Kugel", "L9", FaultSeverity.CRITICAL));
+            APPLICATION.the(EventPublisher.class).publish(new NoticeReceivedEvent("b".repeat(32), "Kugel", "L10", null));
             return true;
         });
         APPLICATION.deliverEvents();
@@ -180,7 +180,7 @@ class SendingToChatsTest {
 
     @Test
     void whatComesWhileItIsOffIsSentAfterwards() {
-        TestChat chat = add(ChatFormat.TEAMS, Language.ENGLISH);
+        TestChat chat = add(ChatServiceKind.TEAMS, Language.ENGLISH);
         asAdmin(() -> webhookService.switchOff(id));
         tell("L11");
         pass(Duration.ofMinutes(1));
@@ -192,10 +192,10 @@ class SendingToChatsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"DINGTALK", "FEISHU"})
-    void aChangeKeepsAddressAndSecretUnlessTheAddressIsNew(ChatFormat format) {
+    void aChangeKeepsAddressAndSecretUnlessTheAddressIsNew(ChatServiceKind format) {
         TestChat chat = add(format, Language.ENGLISH);
         ChatSettings chinese = form(chat, "", Language.CHINESE).settings();
-        assertThat(asAdmin(() -> webhookService.change(id, new ChatForm("质量群", "", "", chinese))))
+        assertThat(asAdmin(() -> webhookService.change(id, new ChatWebhookForm("质量群", "", "", chinese))))
                 .isEmpty();
         assertThat(test().succeeded()).isTrue();
         assertThat(chat.take())
@@ -203,7 +203,7 @@ class SendingToChatsTest {
                 .asString()
                 .contains("测试消息", site + "/console/connections.xhtml?id=" + id);
 
-        assertThat(asAdmin(() -> webhookService.change(id, new ChatForm("质量群", chat.url(), "", chinese))))
+        assertThat(asAdmin(() -> webhookService.change(id, new ChatWebhookForm("质量群", chat.url(), "", chinese))))
                 .isEmpty();
         assertThat(test()).satisfies(attempt -> {
             assertThat(attempt.status()).isEqualTo(200);
@@ -214,7 +214,7 @@ class SendingToChatsTest {
 
     @Test
     void theDatabaseHoldsNeitherAddressNorSecretInClear() {
-        add(ChatFormat.DINGTALK, Language.ENGLISH);
+        add(ChatServiceKind.DINGTALK, Language.ENGLISH);
         String stored = APPLICATION
                 .the(Databases.class)
                 .of(
@@ -226,15 +226,15 @@ class SendingToChatsTest {
         assertThat(stored).contains("127.0.0.1").doesNotContain(TestChat.TOKEN, TestChat.SECRET, "robot");
     }
 
-    private TestChat add(ChatFormat format, Language language) {
+    private TestChat add(ChatServiceKind format, Language language) {
         TestChat chat = new TestChat(format, APPLICATION.clock());
         chats.add(chat);
         id = ((WebhookService.Added) asAdmin(() -> webhookService.add(form(chat, chat.url(), language)))).id();
         return chat;
     }
 
-    private static ChatForm form(TestChat chat, String url, Language language) {
-        return new ChatForm(
+    private static ChatWebhookForm form(TestChat chat, String url, Language language) {
+        return new ChatWebhookForm(
                 "",
                 url,
                 chat.format.signs() ? TestChat.SECRET : "",

@@ -3,7 +3,7 @@ package com.jitrace.app.exchange.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.app.channel.alert.AlertRaised;
+import com.jitrace.app.channel.alert.AlertRaisedEvent;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.PasswordLinkService;
 import com.jitrace.app.organisation.account.PasswordResetService;
@@ -295,7 +295,7 @@ class SendingWebhooksTest {
     private static long publish() {
         long alert = ALERTS.incrementAndGet();
         return APPLICATION.the(Databases.class).inTransaction(BRAND.id(), () -> {
-            APPLICATION.the(EventPublisher.class).publish(new AlertRaised(alert, "COPIED_CODE", "WEAK", ""));
+            APPLICATION.the(EventPublisher.class).publish(new AlertRaisedEvent(alert, "COPIED_CODE", "WEAK", ""));
             return alert;
         });
     }

@@ -23,7 +23,7 @@ final class TestChat implements AutoCloseable {
     static final String SECRET = "SEC0123456789abcdef";
     private static final int WECOM_BYTES_MAX = 2_048;
 
-    final ChatFormat format;
+    final ChatServiceKind format;
     volatile boolean tooFast;
     volatile String token = TOKEN;
     private final Clock clock;
@@ -31,7 +31,7 @@ final class TestChat implements AutoCloseable {
     private final List<String> shown = new CopyOnWriteArrayList<>();
     private final AtomicInteger calls = new AtomicInteger();
 
-    TestChat(ChatFormat format, Clock clock) {
+    TestChat(ChatServiceKind format, Clock clock) {
         this.format = format;
         this.clock = clock;
         receiver.answerBy(this::answer);
@@ -75,7 +75,7 @@ final class TestChat implements AutoCloseable {
         } else if (tooFast) {
             exchange.getResponseHeaders()
                     .putAll(
-                            format == ChatFormat.SLACK || format == ChatFormat.TEAMS
+                            format == ChatServiceKind.SLACK || format == ChatServiceKind.TEAMS
                                     ? Map.of("Retry-After", List.of("60"))
                                     : Map.of());
             answer = tooFast();
@@ -110,7 +110,7 @@ final class TestChat implements AutoCloseable {
 
     private Answer show(JsonObject body, String address) {
         if (format.signs() && !isSigned(body, address)) {
-            return format == ChatFormat.DINGTALK ? coded(310_000, "sign not match") : coded(19_021, "sign match fail");
+            return format == ChatServiceKind.DINGTALK ? coded(310_000, "sign not match") : coded(19_021, "sign match fail");
         }
         String text = switch (format) {
             case SLACK -> body.getString("text");
@@ -121,7 +121,7 @@ final class TestChat implements AutoCloseable {
             case FEISHU ->
                 typed(body, "msg_type", "text").getJsonObject("content").getString("text");
         };
-        if (format == ChatFormat.WECOM && text.getBytes(StandardCharsets.UTF_8).length > WECOM_BYTES_MAX) {
+        if (format == ChatServiceKind.WECOM && text.getBytes(StandardCharsets.UTF_8).length > WECOM_BYTES_MAX) {
             return coded(40_058, "content exceed max length");
         }
         shown.add(text);
@@ -152,7 +152,7 @@ final class TestChat implements AutoCloseable {
     }
 
     private boolean isSigned(JsonObject body, String address) {
-        if (format == ChatFormat.FEISHU) {
+        if (format == ChatServiceKind.FEISHU) {
             String seconds = body.getString("timestamp", "0");
             return isRecent(Long.parseLong(seconds) * 1_000)
                     && hmac(seconds + "\n" + SECRET, "").equals(body.getString("sign", ""));
@@ -175,7 +175,7 @@ final class TestChat implements AutoCloseable {
     private Answer coded(int code, String message) {
         return new Answer(
                 200,
-                (format == ChatFormat.FEISHU
+                (format == ChatServiceKind.FEISHU
                                 ? "{\"code\":%d,\"data\":{},\"msg\":\"%s\"}"
                                 : "{\"errcode\":%d,\"errmsg\":\"%s\"}")
                         .formatted(code, message));

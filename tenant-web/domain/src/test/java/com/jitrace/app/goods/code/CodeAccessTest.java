@@ -52,7 +52,7 @@ class CodeAccessTest {
         "CodePurpose.HIDDEN_CODE_SEARCH, HiddenCodeSearchJob",
         "CodePurpose.EVENTS, RecordEventTask",
         "CodePurpose.DRAWN_LIST, CodeListWriter PartLabelPrinter",
-        "CodePurpose.UNIT_CONTENTS, EventGoodsFinder"
+        "CodePurpose.UNIT_CONTENTS, EpcisGoodsFinder"
     })
     void eachPurposeHasItsCallers(String purpose, String callers) {
         assertThat(naming(purpose))

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.custody;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.expected.ExpectedGoods;
+import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.MovementBlockReason;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -37,8 +37,8 @@ class CustodyCheckTest {
     private static final String PALLET = "a".repeat(32);
     private static final Details HERE = Details.none().withPlace(Place.of("DE-HH"));
 
-    private final Map<String, ExpectedGoods.UnitState> units = new HashMap<>();
-    private final ExpectedGoods goods = new ExpectedGoods(id -> Optional.ofNullable(units.get(id)));
+    private final Map<String, PendingGoodsState.UnitState> units = new HashMap<>();
+    private final PendingGoodsState goods = new PendingGoodsState(id -> Optional.ofNullable(units.get(id)));
 
     @Test
     void whatIsNotReleasedYetIsNamedByItsStretch() {
@@ -167,7 +167,7 @@ class CustodyCheckTest {
         return ItemState.UNTOLD.withStatus(ItemState.RELEASED).withCustodian(party);
     }
 
-    private static ExpectedGoods.UnitState unit(String custodian, String addressee, String inside) {
-        return new ExpectedGoods.UnitState(new ItemState.Custody(custodian, addressee, ""), inside, true);
+    private static PendingGoodsState.UnitState unit(String custodian, String addressee, String inside) {
+        return new PendingGoodsState.UnitState(new ItemState.Custody(custodian, addressee, ""), inside, true);
     }
 }

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.PackGoods;
+import com.jitrace.app.goods.movement.command.PackGoodsCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.testing.TestApplication;
@@ -35,7 +35,7 @@ class DeliveryReceiptServiceTest {
     private String pack(GoodsSelection contents) {
         RecordingResult packed = wine.asBrand(() -> APPLICATION
                 .the(MovementService.class)
-                .record(new PackGoods(contents, Optional.empty(), Optional.empty(), Optional.empty())));
+                .record(new PackGoodsCommand(contents, Optional.empty(), Optional.empty(), Optional.empty())));
         TestChannel.certified(packed);
         return ((RecordingResult.Waiting) packed).unit().orElseThrow().label();
     }

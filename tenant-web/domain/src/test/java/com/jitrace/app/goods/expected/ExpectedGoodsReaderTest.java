@@ -3,8 +3,8 @@ package com.jitrace.app.goods.expected;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.PackGoods;
-import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.movement.command.PackGoodsCommand;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
@@ -22,12 +22,12 @@ class ExpectedGoodsReaderTest {
     @Test
     void aNeighbourWhoseSaleIsPendingHasLeftTheCase() {
         TestChannel.certified(channel.asBrand(() -> movementService.record(
-                new PackGoods(channel.items(0, 9), Optional.empty(), Optional.empty(), Optional.empty()))));
-        channel.asBrand(() -> movementService.record(new SellGoods(channel.items(0, 0), TestChannel.LYON)));
+                new PackGoodsCommand(channel.items(0, 9), Optional.empty(), Optional.empty(), Optional.empty()))));
+        channel.asBrand(() -> movementService.record(new SellGoodsCommand(channel.items(0, 0), TestChannel.LYON)));
         List<BatchItems> rest = List.of(new BatchItems(channel.ref(), Ranges.of(1, 9)));
         ExpectedGoodsReader.Wanted wanted = new ExpectedGoodsReader.Wanted(rest, List.of(), true);
 
-        ExpectedGoods goods = application
+        PendingGoodsState goods = application
                 .the(Databases.class)
                 .readOnly(
                         channel.brand().id(),

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
@@ -16,7 +16,7 @@ import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.CsvLine;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.MappedTable;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.UnreadableTableException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -128,7 +128,7 @@ class MovementImportCheckTest {
         }
     }
 
-    private static Table file(String text) {
+    private static ImportTable file(String text) {
         try {
             return MovementColumns.KIND.read(text.getBytes(StandardCharsets.UTF_8));
         } catch (UnreadableTableException e) {
@@ -148,11 +148,11 @@ class MovementImportCheckTest {
                 .toList();
     }
 
-    private record Checked(List<Step> good, List<FieldFault> faults) {}
+    private record Checked(List<MovementStep> good, List<FieldFault> faults) {}
 
     private static Checked check(String act, String text) {
         ImportOptions options = MovementImporter.options(act, ZoneId.of("Europe/Berlin"));
-        Table table = file(text);
+        ImportTable table = file(text);
         ImportFileCheck check = ImportFileCheck.of(
                 new MappedTable(table, MovementColumns.of(MovementImporter.act(options), table), ColumnChoices.NONE),
                 options);

@@ -8,9 +8,9 @@ import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.custody.VisibleItemService;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.PackGoods;
-import com.jitrace.app.goods.movement.command.SellGoods;
-import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.command.PackGoodsCommand;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.ResolvedSelection;
@@ -74,7 +74,7 @@ class MovementImportServiceTest {
     private static RecordingResult pack(TestChannel wine, int first, String sscc) {
         return wine.asBrand(() -> APPLICATION
                 .the(MovementService.class)
-                .record(new PackGoods(
+                .record(new PackGoodsCommand(
                         wine.items(first, first + 5), Optional.empty(), Optional.of(sscc), Optional.empty())));
     }
 
@@ -177,7 +177,7 @@ class MovementImportServiceTest {
                 .findFirst()
                 .orElseThrow();
         assertThat(wine.asBrand(() -> movementService.record(
-                                new SellGoods(new GoodsSelection.Codes(List.of(swapped)), TestChannel.LYON)))
+                                new SellGoodsCommand(new GoodsSelection.Codes(List.of(swapped)), TestChannel.LYON)))
                         .toString())
                 .contains("capture.keyboard");
         assertThat(wine.asBrand(() -> read("release", "code\n" + swapped))
@@ -206,7 +206,7 @@ class MovementImportServiceTest {
         }
         APPLICATION.settle();
         TestChannel.certified(wine.asBrand(() ->
-                movementService.record(new ShipGoods(wine.items(0, 1), north.party(wine.brand()), Optional.empty()))));
+                movementService.record(new ShipGoodsCommand(wine.items(0, 1), north.party(wine.brand()), Optional.empty()))));
 
         ImportResult.Preview run = north.as(
                 Role.DISTRIBUTOR,

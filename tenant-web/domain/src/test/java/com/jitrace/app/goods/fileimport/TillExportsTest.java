@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.ReturnGoods;
-import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.movement.command.ReturnGoodsCommand;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.testing.TestApplication;
@@ -53,14 +53,14 @@ class TillExportsTest {
         String first = "code,region,time\n" + wine.code(0) + ",DE-HH," + Instant.ofEpochMilli(sold) + "\n";
         commit(read("sell", first));
         TestChannel.certified(wine.asBrand(
-                () -> movementService.record(new ReturnGoods(wine.items(0, 0), Optional.of(TestChannel.HAMBURG)))));
+                () -> movementService.record(new ReturnGoodsCommand(wine.items(0, 0), Optional.of(TestChannel.HAMBURG)))));
 
         ImportResult.Preview cumulative = read("sell", first + wine.code(1) + ",DE-HH," + Instant.ofEpochMilli(sold));
         assertThat(cumulative.check().faults())
                 .extracting(fault -> fault.line() - 1, FieldFault::code)
                 .containsExactly(tuple(1, "RETURNED_LATER"));
         assertThat(wine.asBrand(() -> movementService.record(
-                                new SellGoods(wine.items(0, 1), TestChannel.HAMBURG, Optional.of(sold))))
+                                new SellGoodsCommand(wine.items(0, 1), TestChannel.HAMBURG, Optional.of(sold))))
                         .toString())
                 .contains("capture.returned-later", wine.ref() + "/0,");
         assertThat(read("sell", "code,region\n" + wine.code(0) + ",DE-HH")
@@ -74,7 +74,7 @@ class TillExportsTest {
         String file = "code,region\n" + wine.code(0) + ",DE-HH\n";
         ImportResult.Receipt first = commit(read("sell", file));
         TestChannel.certified(wine.asBrand(
-                () -> movementService.record(new ReturnGoods(wine.items(0, 0), Optional.of(TestChannel.HAMBURG)))));
+                () -> movementService.record(new ReturnGoodsCommand(wine.items(0, 0), Optional.of(TestChannel.HAMBURG)))));
 
         ImportResult.Preview again = read("sell", file);
 

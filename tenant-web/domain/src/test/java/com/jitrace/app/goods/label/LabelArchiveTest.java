@@ -62,7 +62,7 @@ class LabelArchiveTest {
     @Test
     void usersTextStaysTextInEachFormat() throws Exception {
         String name = "^XZ~JR</text>&)Tj\\";
-        LabelProof.Printable proof = SampleLabels.proof(
+        LabelPrintCheck.Printable proof = SampleLabels.proof(
                 SampleLabels.roll(100, 50, 203, Symbology.DATA_MATRIX, LabelPart.NAMES),
                 SampleLabels.facts(name, "=1+1,\"_1"));
         assertThat(text(proof, LabelFormat.PDF)).contains(name);
@@ -84,9 +84,9 @@ class LabelArchiveTest {
 
     @Test
     void onlyADesignWithTheSecondPartHasHiddenCodes() throws IOException {
-        LabelProof.Printable with = SampleLabels.proof(
+        LabelPrintCheck.Printable with = SampleLabels.proof(
                 SampleLabels.roll(60, 40, 203, Symbology.QR, LabelPart.HIDDEN_CODE), SampleLabels.facts(""));
-        LabelProof.Printable without =
+        LabelPrintCheck.Printable without =
                 SampleLabels.proof(SampleLabels.roll(60, 40, 203, Symbology.QR), SampleLabels.facts(""));
         for (LabelFormat format : LabelFormat.values()) {
             assertThat(text(with, format).replace(" ", ""))
@@ -104,7 +104,7 @@ class LabelArchiveTest {
                 "qr-sheet",
                 LabelDesign.STANDARD,
                 "qr-card",
-                SampleLabels.sheet(LabelStock.A4_10, Symbology.QR, LabelPart.values()),
+                SampleLabels.sheet(LabelPaper.A4_10, Symbology.QR, LabelPart.values()),
                 "qr-roll",
                 SampleLabels.roll(60, 40, 203, Symbology.QR, LabelPart.LOGO, LabelPart.NAMES, LabelPart.HIDDEN_CODE),
                 "qr-square",
@@ -116,7 +116,7 @@ class LabelArchiveTest {
                 "matrix-small",
                 SampleLabels.roll(40, 20, 300, Symbology.DATA_MATRIX_HEALTHCARE));
         for (Map.Entry<String, LabelDesign> design : designs.entrySet()) {
-            LabelProof.Printable proof = SampleLabels.proof(design.getValue(), SampleLabels.facts("L_1-26"));
+            LabelPrintCheck.Printable proof = SampleLabels.proof(design.getValue(), SampleLabels.facts("L_1-26"));
             for (LabelFormat format : LabelFormat.values()) {
                 Files.write(
                         folder.resolve(design.getKey() + "." + format.name().toLowerCase(Locale.ROOT)),
@@ -140,7 +140,7 @@ class LabelArchiveTest {
                 "7F3KQ 1-" + count);
     }
 
-    private static String text(LabelProof.Printable proof, LabelFormat format) throws IOException {
+    private static String text(LabelPrintCheck.Printable proof, LabelFormat format) throws IOException {
         byte[] file = SampleLabels.file(proof, format, 1);
         return format == LabelFormat.PDF ? pdfText(file) : new String(file, StandardCharsets.UTF_8);
     }

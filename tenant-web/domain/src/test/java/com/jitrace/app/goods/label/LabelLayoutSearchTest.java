@@ -24,7 +24,7 @@ class LabelLayoutSearchTest {
     @Test
     void whatIsLaidOutStaysOnTheLabelAndOutOfTheQuietZone() {
         SplittableRandom random = new SplittableRandom(43);
-        List<LabelFacts> facts =
+        List<LabelCommonData> facts =
                 List.of(SampleLabels.facts(""), SampleLabels.facts("A long name ".repeat(8), "W".repeat(20)));
         int fitting = 0;
         try (LabelTypesetter typesetter = new LabelTypesetter()) {
@@ -57,7 +57,7 @@ class LabelLayoutSearchTest {
         "30, 30, 300, QR, USUAL"
     })
     void aSmallLabelGivesUpNoMoreThanItMust(int width, int height, int dpi, Symbology symbol, LabelCompactness fit) {
-        LabelDesign design = new LabelDesign("Small", LabelStock.ROLL, width, height, dpi, symbol, Set.of(), "", "");
+        LabelDesign design = new LabelDesign("Small", LabelPaper.ROLL, width, height, dpi, symbol, Set.of(), "", "");
         try (LabelTypesetter typesetter = new LabelTypesetter()) {
             ItemLabelLayout layout = LabelLayoutSearch.best(design, SampleLabels.facts(""), typesetter)
                     .orElseThrow();
@@ -135,11 +135,11 @@ class LabelLayoutSearchTest {
     @Test
     void whatCannotBePrintedIsRefused() {
         assertThat(Stream.of(
-                        LabelProof.of(SampleLabels.roll(20, 15, 300, Symbology.QR), SampleLabels.facts("")),
-                        LabelProof.of(LabelDesign.STANDARD, SampleLabels.facts("一号")),
-                        LabelProof.of(LabelDesign.STANDARD, SampleLabels.facts("Wine 🍷", "")),
-                        LabelProof.of(SampleLabels.roll(60, 40, 72, Symbology.QR), SampleLabels.facts(""))))
-                .map(proof -> ((LabelProof.Unprintable) proof)
+                        LabelPrintCheck.of(SampleLabels.roll(20, 15, 300, Symbology.QR), SampleLabels.facts("")),
+                        LabelPrintCheck.of(LabelDesign.STANDARD, SampleLabels.facts("一号")),
+                        LabelPrintCheck.of(LabelDesign.STANDARD, SampleLabels.facts("Wine 🍷", "")),
+                        LabelPrintCheck.of(SampleLabels.roll(60, 40, 72, Symbology.QR), SampleLabels.facts(""))))
+                .map(proof -> ((LabelPrintCheck.Unprintable) proof)
                         .faults()
                         .getFirst()
                         .why()

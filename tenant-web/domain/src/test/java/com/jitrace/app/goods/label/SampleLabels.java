@@ -29,13 +29,13 @@ final class SampleLabels {
 
     private SampleLabels() {}
 
-    static LabelDesign sheet(LabelStock stock, Symbology symbol, LabelPart... parts) {
+    static LabelDesign sheet(LabelPaper stock, Symbology symbol, LabelPart... parts) {
         return new LabelDesign("Sheet", stock, 60, 40, 300, symbol, Set.of(parts), "Scan to check", "扫码验真");
     }
 
     static LabelDesign roll(int width, int height, int dpi, Symbology symbol, LabelPart... parts) {
         return new LabelDesign(
-                "Roll", LabelStock.ROLL, width, height, dpi, symbol, Set.of(parts), "Scan to check", "扫码验真");
+                "Roll", LabelPaper.ROLL, width, height, dpi, symbol, Set.of(parts), "Scan to check", "扫码验真");
     }
 
     static PrintedLot lot(String name) {
@@ -44,12 +44,12 @@ final class SampleLabels {
                 : new PrintedLot(name, Optional.of(LocalDate.of(2029, 3, 31)), Optional.empty());
     }
 
-    static LabelFacts facts(String lot) {
+    static LabelCommonData facts(String lot) {
         return facts("青山陈酿 Reserve 500 ml", lot);
     }
 
-    static LabelFacts facts(String product, String lot) {
-        return new LabelFacts(
+    static LabelCommonData facts(String product, String lot) {
+        return new LabelCommonData(
                 "Green Hill Cellars",
                 Optional.of(logo()),
                 product,
@@ -84,10 +84,10 @@ final class SampleLabels {
                 "7F3KQ", position + 1, Code.withCheck("7F3KQ" + body).value(), "M4TZ9PKC01DXW");
     }
 
-    static LabelProof.Printable proof(LabelDesign design, LabelFacts facts) {
-        return switch (LabelProof.of(design, facts)) {
-            case LabelProof.Printable proof -> proof;
-            case LabelProof.Unprintable not -> throw new AssertionError(design + ": " + not);
+    static LabelPrintCheck.Printable proof(LabelDesign design, LabelCommonData facts) {
+        return switch (LabelPrintCheck.of(design, facts)) {
+            case LabelPrintCheck.Printable proof -> proof;
+            case LabelPrintCheck.Unprintable not -> throw new AssertionError(design + ": " + not);
         };
     }
 
@@ -99,7 +99,7 @@ final class SampleLabels {
     }
 
     /** One file with all labels; of SVG, the first drawing. */
-    static byte[] file(LabelProof.Printable proof, LabelFormat format, int count) throws IOException {
+    static byte[] file(LabelPrintCheck.Printable proof, LabelFormat format, int count) throws IOException {
         byte[] first = unpacked(new LabelArchive(proof, format, count), count)
                 .values()
                 .iterator()

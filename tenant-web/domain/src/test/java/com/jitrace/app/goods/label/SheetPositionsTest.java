@@ -30,9 +30,9 @@ class SheetPositionsTest {
         "LETTER_10, 2, 5, 3.97, 12.7, 106.36, 50.8"
     })
     void eachLabelLiesWithinAFifthOfAMillimetre(
-            LabelStock stock, int columns, int rows, double left, double top, double across, double down)
+            LabelPaper stock, int columns, int rows, double left, double top, double across, double down)
             throws IOException {
-        LabelProof.Printable proof =
+        LabelPrintCheck.Printable proof =
                 SampleLabels.proof(SampleLabels.sheet(stock, Symbology.DATA_MATRIX), SampleLabels.facts(""));
         LabelElement.Symbol symbol = proof.layout().symbol();
         double side = symbol.module() * symbol.barcode().widthModules();

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.media;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.limit.ReadMemoryBudget;
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.app.testing.FullSlots;
 import com.jitrace.rules.WorstPictures;
 import com.sun.management.ThreadMXBean;
@@ -141,7 +141,7 @@ class ReencodedPictureTest {
     void aLargePictureWaitsForTheMemoryThatOtherReadersHave() throws Exception {
         byte[] upload = plainPng(2_000, 2_000);
         FutureTask<Optional<ReencodedPicture>> decoding = new FutureTask<>(() -> ReencodedPicture.of(upload));
-        try (WorkSlots.Slot all = ReadMemoryBudget.await(Long.MAX_VALUE)) {
+        try (MemoryWorkSlots.Slot all = ReadMemoryBudget.await(Long.MAX_VALUE)) {
             Thread decoder = Thread.ofPlatform().start(decoding);
             while (ReadMemoryBudget.SLOTS.waiting() == 0) {
                 assertThat(decoder.join(Duration.ofMillis(2))).as("ended").isFalse();

@@ -3,10 +3,10 @@ package com.jitrace.app.goods.movement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.verification.VerdictService;
-import com.jitrace.app.goods.movement.command.CorrectRecord;
+import com.jitrace.app.goods.movement.command.CorrectRecordCommand;
 import com.jitrace.app.goods.movement.command.MovementCommand;
-import com.jitrace.app.goods.movement.command.PackGoods;
-import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.command.PackGoodsCommand;
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
@@ -28,34 +28,34 @@ class CorrectionPlannerTest {
         wine.receive(wine.items(2, 3));
 
         RecordingResult.Waiting partly =
-                (RecordingResult.Waiting) record(new CorrectRecord(shipment, Optional.empty()));
+                (RecordingResult.Waiting) record(new CorrectRecordCommand(shipment, Optional.empty()));
 
         assertThat(partly.items()).isEqualTo(4);
         assertThat(partly.leftOut()).containsExactly(ItemRangeOrUnit.items(wine.ref(), 2, 3));
         assertThat(acts(0)).containsExactly("release", "ship", "correct");
         assertThat(acts(2)).containsExactly("release", "ship", "receive");
-        assertThat(record(new CorrectRecord(shipment, Optional.empty())).toString())
+        assertThat(record(new CorrectRecordCommand(shipment, Optional.empty())).toString())
                 .as("a second time")
                 .contains("capture.moved-on");
     }
 
     @Test
     void aCaseIsTakenBackUntilItIsReceived() {
-        record(new PackGoods(wine.items(0, 5), Optional.empty(), Optional.empty(), Optional.empty()));
-        assertThat(((RecordingResult.Waiting) record(new CorrectRecord(ship(wine.items(0, 5)), Optional.empty())))
+        record(new PackGoodsCommand(wine.items(0, 5), Optional.empty(), Optional.empty(), Optional.empty()));
+        assertThat(((RecordingResult.Waiting) record(new CorrectRecordCommand(ship(wine.items(0, 5)), Optional.empty())))
                         .items())
                 .isEqualTo(6);
 
         long shipment = ship(wine.items(0, 5));
         wine.receive(wine.items(0, 5));
 
-        assertThat(record(new CorrectRecord(shipment, Optional.empty())).toString())
+        assertThat(record(new CorrectRecordCommand(shipment, Optional.empty())).toString())
                 .contains("capture.moved-on");
     }
 
     private long ship(GoodsSelection goods) {
         return ((RecordingResult.Waiting)
-                        record(new ShipGoods(goods, wine.shop().party(wine.brand()), Optional.empty())))
+                        record(new ShipGoodsCommand(goods, wine.shop().party(wine.brand()), Optional.empty())))
                 .outboxIds()
                 .getFirst();
     }

@@ -3,9 +3,9 @@ package com.jitrace.app.goods.movement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.code.CodeRevealService;
-import com.jitrace.app.goods.movement.command.ReleaseRange;
-import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.command.ReleaseRangeCommand;
+import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
@@ -41,7 +41,7 @@ class LongListsIT {
 
     @Test
     void tenTimesTheStepsTakeAtMostTenTimesAsLong() {
-        List<List<Step>> lists =
+        List<List<MovementStep>> lists =
                 Stream.of(ROWS / 10, ROWS / 10, ROWS).map(this::sales).toList();
         seconds(lists.get(0));
 
@@ -49,19 +49,19 @@ class LongListsIT {
         Ratio.atMost("seconds for " + ROWS + " sales to those for a tenth", seconds(lists.get(2)), few, 10);
     }
 
-    private List<Step> sales(int rows) {
+    private List<MovementStep> sales(int rows) {
         String ref = brand.codes(brand.product("Sold"), rows);
         brand.as(
                 Role.BRAND_ADMIN,
                 () -> movementService.record(
-                        new ReleaseRange(new GoodsSelection.Range(ref, 0, rows - 1), Optional.empty())));
+                        new ReleaseRangeCommand(new GoodsSelection.Range(ref, 0, rows - 1), Optional.empty())));
         application.settle();
         CodeRevealService.RevealedCodes codes = TestCodes.of(ref);
         long now = application.clock().millis();
-        List<Step> steps = IntStream.range(0, rows)
-                .mapToObj(row -> new Step(
+        List<MovementStep> steps = IntStream.range(0, rows)
+                .mapToObj(row -> new MovementStep(
                         row,
-                        new Action.Sell(),
+                        new StepAction.Sell(),
                         GoodsSelection.Found.of(codes.item(row)),
                         Optional.of(new PlaceInput("DE-BY", "Town " + row % 50)),
                         Optional.of(now - 1_000L * row),
@@ -71,7 +71,7 @@ class LongListsIT {
         return steps;
     }
 
-    private double seconds(List<Step> steps) {
+    private double seconds(List<MovementStep> steps) {
         long begun = System.nanoTime();
         RecordingResult recorded = brand.as(
                 Role.BRAND_ADMIN, () -> movementService.record(movementService.check(steps), write -> write.get()));

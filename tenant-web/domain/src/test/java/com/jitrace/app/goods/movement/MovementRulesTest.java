@@ -10,9 +10,9 @@ import com.jitrace.app.goods.delivery.DeliveryDiscrepancyDecision;
 import com.jitrace.app.goods.delivery.DeliveryReceiptService;
 import com.jitrace.app.goods.delivery.DeliverySettlementService;
 import com.jitrace.app.goods.fileimport.MovementImportService;
-import com.jitrace.app.goods.movement.command.CorrectRecord;
-import com.jitrace.app.goods.movement.command.FillCases;
-import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.movement.command.CorrectRecordCommand;
+import com.jitrace.app.goods.movement.command.FillCasesCommand;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.PlaceInput;
@@ -112,10 +112,10 @@ class MovementRulesTest {
     @Test
     void itRefusesACorrection() {
         TestChannel wine = TestChannel.of("Corrected wine");
-        RecordingResult sale = wine.asBrand(() -> MOVEMENTS.record(new SellGoods(wine.items(0, 1), TestChannel.LYON)));
+        RecordingResult sale = wine.asBrand(() -> MOVEMENTS.record(new SellGoodsCommand(wine.items(0, 1), TestChannel.LYON)));
         TestChannel.certified(sale);
-        CorrectRecord correction =
-                new CorrectRecord(((RecordingResult.Waiting) sale).outboxIds().getFirst(), Optional.empty());
+        CorrectRecordCommand correction =
+                new CorrectRecordCommand(((RecordingResult.Waiting) sale).outboxIds().getFirst(), Optional.empty());
         Supplier<RecordingResult> correct = () -> wine.asBrand(() -> MOVEMENTS.record(correction));
 
         assertThat(refused(wine.brand(), "CORRECTION correct [2]", correct)).isEqualTo(NOT_RECORDED);
@@ -132,7 +132,7 @@ class MovementRulesTest {
         Supplier<ImportResult> commit =
                 () -> wine.asBrand(() -> movementImportService.commit(run.file().id(), true));
         Supplier<RecordingResult> fill = () -> wine.asBrand(() -> MOVEMENTS.record(
-                new FillCases(wine.items(6, 17), 6, true, (brand, count) -> List.of(), Optional.empty())));
+                new FillCasesCommand(wine.items(6, 17), 6, true, (brand, count) -> List.of(), Optional.empty())));
 
         assertThat(run.check().faults())
                 .extracting(fault -> fault.why().in(ENGLISH))

@@ -3,8 +3,8 @@ package com.jitrace.app.goods.movement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.app.goods.movement.command.ReleaseGoods;
-import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.testing.TestApplication;
@@ -18,7 +18,7 @@ class MovementServiceTest {
     @Test
     void aCheckNamesTheRefusalsAndWritesNothing() {
         TestChannel wine = TestChannel.of("Checked wine");
-        SellGoods sale = new SellGoods(wine.items(0, 1), TestChannel.LYON);
+        SellGoodsCommand sale = new SellGoodsCommand(wine.items(0, 1), TestChannel.LYON);
 
         assertThat(wine.asBrand(() -> MOVEMENTS.check(sale))).isEmpty();
         TestChannel.certified(wine.asBrand(() -> MOVEMENTS.record(sale)));
@@ -33,7 +33,7 @@ class MovementServiceTest {
         TestChannel wine = TestChannel.of("Unreleased wine");
 
         assertThatThrownBy(() ->
-                        wine.asShop(() -> MOVEMENTS.record(new ReleaseGoods(wine.items(60, 61), Optional.empty()))))
+                        wine.asShop(() -> MOVEMENTS.record(new ReleaseGoodsCommand(wine.items(60, 61), Optional.empty()))))
                 .isInstanceOf(AccessDeniedException.class);
     }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.consumer.verification.VerdictState;
-import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.goods.outcome.MovementBlockReason;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
@@ -24,7 +24,7 @@ import com.jitrace.app.organisation.idempotency.IdempotentAttempt;
 import com.jitrace.app.organisation.idempotency.KeyedRequest;
 import com.jitrace.app.organisation.idempotency.StoredIdempotentAnswer;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.LateCommit;
+import com.jitrace.app.organisation.tenancy.DeferredCommit;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.testing.Crash;
@@ -240,7 +240,7 @@ class SaleBatcherTest {
         AtomicInteger arrivals = new AtomicInteger();
         UnaryOperator<Supplier<RecordingResult>> lastIsRolledBack = work -> () -> {
             boolean commits = arrivals.incrementAndGet() < 2;
-            try (LateCommit late = DATABASES.commitLate(channel.shop().id(), () -> {})) {
+            try (DeferredCommit late = DATABASES.commitLate(channel.shop().id(), () -> {})) {
                 RecordingResult recorded = work.get();
                 if (commits) {
                     late.commit(() -> {});
@@ -308,7 +308,7 @@ class SaleBatcherTest {
             Sale sale,
             Supplier<RecordingResult> alone,
             Function<RecordingResult.Waiting, StoredIdempotentAnswer> answer) {
-        SellGoods command = command(sale);
+        SellGoodsCommand command = command(sale);
         return WaitingThreads.startUntilParkedIn(GroupCommit.class, () -> {
             try (TestApplication.Request request = APPLICATION.request()) {
                 request.signIn(sale.who());
@@ -355,8 +355,8 @@ class SaleBatcherTest {
         return DATABASES.inTransaction(sale.who().organisation(), plan.writer());
     }
 
-    private SellGoods command(Sale sale) {
-        return new SellGoods(
+    private SellGoodsCommand command(Sale sale) {
+        return new SellGoodsCommand(
                 sale.byNumber()
                         ? new GoodsSelection.Range(channel.ref(), sale.item(), sale.item())
                         : new GoodsSelection.Codes(List.of(channel.code(sale.item()))),

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
-import com.jitrace.app.goods.movement.command.PackGoods;
-import com.jitrace.app.goods.movement.command.ReleaseAndPackGoods;
-import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.command.PackGoodsCommand;
+import com.jitrace.app.goods.movement.command.ReleaseAndPackCommand;
+import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
@@ -53,7 +53,7 @@ class StepListsTest {
         TestChannel single = TestChannel.of("Single");
         List<Long> submissions = new ArrayList<>();
         Map<Integer, String> oneByOne = new TreeMap<>();
-        for (Step step : story(single, seed)) {
+        for (MovementStep step : story(single, seed)) {
             oneByOne.putAll(record(single, List.of(step), submissions));
             // so some of the earlier steps are final, and some pending
             if (step.row() % 15 == 0) {
@@ -77,12 +77,12 @@ class StepListsTest {
     }
 
     /** With items 50 to 70, of which 60 and above are not released, and with cases and a pallet. */
-    private static List<Step> story(TestChannel wine, long seed) {
+    private static List<MovementStep> story(TestChannel wine, long seed) {
         Random chance = new Random(seed);
         int series = SERIES.incrementAndGet();
         IntFunction<String> unit = number ->
                 Sscc.withCheck("3401234588%05d%02d".formatted(series, number)).value();
-        List<Step> steps = new ArrayList<>();
+        List<MovementStep> steps = new ArrayList<>();
         for (int row = 1; row <= STEPS; row++) {
             int first = 50 + chance.nextInt(20);
             boolean byCase = chance.nextInt(3) == 0;
@@ -90,26 +90,26 @@ class StepListsTest {
                     ? GoodsSelection.Found.ofUnit(unit.apply(chance.nextInt(CASES + 1)))
                     : wine.items(first, first + chance.nextInt(2));
             String around = unit.apply(byCase ? CASES : first % CASES);
-            Action action = switch (chance.nextInt(12)) {
-                case 0, 1 -> Action.Release.of("L-9", LotDates.NONE);
-                case 2, 3 -> new Action.Unpack(around);
-                case 4 -> new Action.Sell();
-                case 5, 6 -> new Action.Return();
+            StepAction action = switch (chance.nextInt(12)) {
+                case 0, 1 -> StepAction.Release.of("L-9", LotDates.NONE);
+                case 2, 3 -> new StepAction.Unpack(around);
+                case 4 -> new StepAction.Sell();
+                case 5, 6 -> new StepAction.Return();
                 case 7 ->
                     row > STEPS / 2
-                            ? new Action.Ship(wine.shop().party(wine.brand()), DespatchAdvice.NONE)
-                            : new Action.Transfer();
-                default -> Action.Pack.into(around);
+                            ? new StepAction.Ship(wine.shop().party(wine.brand()), DespatchAdvice.NONE)
+                            : new StepAction.Transfer();
+                default -> StepAction.Pack.into(around);
             };
             // similar steps that fill a case together would keep it closed
-            steps.add(new Step(row, action, goods, Optional.of(new PlaceInput("FR-ARA", "Place " + row))));
+            steps.add(new MovementStep(row, action, goods, Optional.of(new PlaceInput("FR-ARA", "Place " + row))));
         }
         return steps;
     }
 
-    private static Map<Integer, String> record(TestChannel wine, List<Step> steps, List<Long> submissions) {
+    private static Map<Integer, String> record(TestChannel wine, List<MovementStep> steps, List<Long> submissions) {
         return wine.asBrand(() -> {
-            CheckedSteps checked = MOVEMENTS.check(steps);
+            ValidatedSteps checked = MOVEMENTS.check(steps);
             submissions.addAll(MOVEMENTS
                     .record(checked, write -> (RecordingResult.Waiting) write.get())
                     .outboxIds());
@@ -140,7 +140,7 @@ class StepListsTest {
                 List.of(printed + wine.code(60), printed + wine.code(61), wine.code(62), wine.code(0)));
 
         TestChannel.certified(wine.asBrand(() -> MOVEMENTS.record(
-                new ReleaseAndPackGoods(new PackGoods(scans, Optional.empty(), Optional.empty(), LYON)))));
+                new ReleaseAndPackCommand(new PackGoodsCommand(scans, Optional.empty(), Optional.empty(), LYON)))));
 
         assertThat(read(wine, Sql.of("""
                 SELECT CONCAT_WS(' ', r.first_index, r.last_index, l.expires_on)
@@ -166,11 +166,11 @@ class StepListsTest {
     private static long statementsFor(TestChannel wine, int first, int end) {
         IntFunction<String> box =
                 item -> Sscc.withCheck("3401234589%07d".formatted(item)).value();
-        List<Step> steps = Stream.<IntFunction<Step>>of(
-                        item -> new Step(
-                                item, Action.Release.of(TestChannel.LOT, LotDates.NONE), wine.items(item, item), LYON),
-                        item -> new Step(item, Action.Pack.into(box.apply(item)), wine.items(item, item), LYON),
-                        item -> new Step(item, new Action.Sell(), GoodsSelection.Found.ofUnit(box.apply(item)), LYON))
+        List<MovementStep> steps = Stream.<IntFunction<MovementStep>>of(
+                        item -> new MovementStep(
+                                item, StepAction.Release.of(TestChannel.LOT, LotDates.NONE), wine.items(item, item), LYON),
+                        item -> new MovementStep(item, StepAction.Pack.into(box.apply(item)), wine.items(item, item), LYON),
+                        item -> new MovementStep(item, new StepAction.Sell(), GoodsSelection.Found.ofUnit(box.apply(item)), LYON))
                 .flatMap(step -> IntStream.range(first, end).mapToObj(step))
                 .toList();
         long statements = APPLICATION

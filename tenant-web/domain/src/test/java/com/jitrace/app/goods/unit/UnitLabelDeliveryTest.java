@@ -3,8 +3,8 @@ package com.jitrace.app.goods.unit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.PackGoods;
-import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.command.PackGoodsCommand;
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -24,10 +24,10 @@ class UnitLabelDeliveryTest {
 
         MovementService movementService = APPLICATION.the(MovementService.class);
         wine.asBrand(() -> movementService.record(
-                new PackGoods(wine.items(0, 5), Optional.empty(), Optional.of(SSCC), Optional.empty())));
+                new PackGoodsCommand(wine.items(0, 5), Optional.empty(), Optional.of(SSCC), Optional.empty())));
         APPLICATION.settle();
         wine.asBrand(() -> movementService.record(
-                new ShipGoods(new GoodsSelection.OfUnit(SSCC), wine.shop().party(wine.brand()), Optional.empty())));
+                new ShipGoodsCommand(new GoodsSelection.OfUnit(SSCC), wine.shop().party(wine.brand()), Optional.empty())));
         // what a crash right after the commit leaves
         databases.of(wine.shop().id(), session -> {
             Sql.of("DELETE FROM unit_label WHERE sscc = ?", SSCC).execute(session);

@@ -9,17 +9,17 @@ import com.jitrace.app.channel.alert.AlertRecorder;
 import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.channel.casework.CaseDecision;
 import com.jitrace.app.channel.casework.CaseDecisionService;
-import com.jitrace.app.consumer.scananalysis.CheckIncrement;
+import com.jitrace.app.consumer.scananalysis.CheckCountIncrement;
 import com.jitrace.app.consumer.scananalysis.CheckWriter;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.CountedCheck;
 import com.jitrace.app.consumer.scananalysis.ItemExpectedLocation;
 import com.jitrace.app.consumer.scananalysis.SourceNetwork;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.CorrectRecord;
+import com.jitrace.app.goods.movement.command.CorrectRecordCommand;
 import com.jitrace.app.goods.movement.command.MovementCommand;
-import com.jitrace.app.goods.movement.command.SellGoods;
-import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.insight.monthly.MonthlyReport.Line;
 import com.jitrace.app.insight.monthly.MonthlyReport.PartnerTrade;
@@ -91,10 +91,10 @@ class MonthlyReportTest {
         CHANNEL.ship(CHANNEL.items(0, 29));
         CHANNEL.receive(CHANNEL.items(0, 29));
         CHANNEL.sell(CHANNEL.items(0, 3));
-        record(new SellGoods(CHANNEL.items(40, 49), TestChannel.LYON));
-        record(new CorrectRecord(record(new SellGoods(CHANNEL.items(50, 51), TestChannel.LYON)), Optional.empty()));
-        record(new CorrectRecord(
-                record(new ShipGoods(CHANNEL.items(30, 34), CHANNEL.shop().party(CHANNEL.brand()), Optional.empty())),
+        record(new SellGoodsCommand(CHANNEL.items(40, 49), TestChannel.LYON));
+        record(new CorrectRecordCommand(record(new SellGoodsCommand(CHANNEL.items(50, 51), TestChannel.LYON)), Optional.empty()));
+        record(new CorrectRecordCommand(
+                record(new ShipGoodsCommand(CHANNEL.items(30, 34), CHANNEL.shop().party(CHANNEL.brand()), Optional.empty())),
                 Optional.empty()));
         // a check of a past day counts at that day's end, when the next month has begun in Shanghai
         LocalDate eve = MONTH.atDay(1).minusDays(1);
@@ -103,12 +103,12 @@ class MonthlyReportTest {
                 .store(
                         BRAND,
                         List.of(
-                                check(40, eve.minusDays(1), new CheckIncrement.Reader("FR-ARA")),
-                                check(41, eve, new CheckIncrement.Reader("")),
-                                check(41, eve, new CheckIncrement.Placed("FR-ARA")),
-                                check(41, MONTH.atDay(1), new CheckIncrement.Reader("FR-IDF")),
-                                check(42, MONTH.atDay(1), new CheckIncrement.Reader("FR-IDF")),
-                                check(43, MONTH.atDay(1), new CheckIncrement.Reader(""))));
+                                check(40, eve.minusDays(1), new CheckCountIncrement.Reader("FR-ARA")),
+                                check(41, eve, new CheckCountIncrement.Reader("")),
+                                check(41, eve, new CheckCountIncrement.Placed("FR-ARA")),
+                                check(41, MONTH.atDay(1), new CheckCountIncrement.Reader("FR-IDF")),
+                                check(42, MONTH.atDay(1), new CheckCountIncrement.Reader("FR-IDF")),
+                                check(43, MONTH.atDay(1), new CheckCountIncrement.Reader(""))));
         raise("first");
         long second = raise("second");
         CHANNEL.asBrand(() ->
@@ -122,7 +122,7 @@ class MonthlyReportTest {
         return ((RecordingResult.Waiting) recorded).outboxIds().getFirst();
     }
 
-    private static CountedCheck check(int item, LocalDate day, CheckIncrement addition) {
+    private static CountedCheck check(int item, LocalDate day, CheckCountIncrement addition) {
         return new CountedCheck(
                 new CheckedItem(
                         BRAND, CHANNEL.ref(), item, CHANNEL.product(), "", "released", 0, ItemExpectedLocation.UNKNOWN),

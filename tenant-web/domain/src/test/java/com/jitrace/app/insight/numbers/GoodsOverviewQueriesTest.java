@@ -3,7 +3,7 @@ package com.jitrace.app.insight.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.ReturnGoods;
+import com.jitrace.app.goods.movement.command.ReturnGoodsCommand;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import java.time.LocalDate;
@@ -27,17 +27,17 @@ class GoodsOverviewQueriesTest {
         wine.sell(wine.items(0, 4));
         TestChannel.certified(wine.asShop(() -> APPLICATION
                 .the(MovementService.class)
-                .record(new ReturnGoods(wine.items(4, 4), Optional.of(TestChannel.HAMBURG)))));
+                .record(new ReturnGoodsCommand(wine.items(4, 4), Optional.of(TestChannel.HAMBURG)))));
 
         assertThat(wine.asBrand(() -> goodsOverviewQueries.byRegion(month)))
                 .isEqualTo(
-                        Map.of("FR-ARA", new StockFigures(30, 10, 0, 0, 0), "DE-HH", new StockFigures(16, 0, 0, 4, 0)));
+                        Map.of("FR-ARA", new StockCounts(30, 10, 0, 0, 0), "DE-HH", new StockCounts(16, 0, 0, 4, 0)));
         assertThat(wine.asBrand(() -> goodsOverviewQueries.byHolder(month)))
-                .containsEntry(wine.shop().party(wine.brand()), new StockFigures(16, 10, 0, 4, 0));
+                .containsEntry(wine.shop().party(wine.brand()), new StockCounts(16, 10, 0, 4, 0));
         assertThat(wine.asBrand(() -> goodsOverviewQueries.byProduct(month)).values())
-                .containsExactly(new StockFigures(46, 10, 0, 4, 0));
+                .containsExactly(new StockCounts(46, 10, 0, 4, 0));
         assertThat(wine.asShop(() -> goodsOverviewQueries.byProduct(month)).values())
-                .containsExactly(new StockFigures(16, 10, 0, 4, 0));
+                .containsExactly(new StockCounts(16, 10, 0, 4, 0));
         assertThat(wine.asBrand(() -> goodsOverviewQueries.byDay(month)))
                 .containsOnlyKeys(LocalDate.now(APPLICATION.clock()));
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.ReleaseGoods;
+import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
 import com.jitrace.app.goods.packing.CasePackingService;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.AccessDeniedException;
@@ -107,7 +107,7 @@ class GoodsListQueriesTest {
     @Test
     void anOrderNamesItsLastItemsThatAreNotReleased() {
         TestChannel.certified(wine.asBrand(() ->
-                APPLICATION.the(MovementService.class).record(new ReleaseGoods(wine.items(65, 79), Optional.empty()))));
+                APPLICATION.the(MovementService.class).record(new ReleaseGoodsCommand(wine.items(65, 79), Optional.empty()))));
 
         assertThat(wine.asBrand(APPLICATION.the(ProductListQueries.class)::unreleased))
                 .containsEntry(wine.ref(), new ProductListQueries.Unreleased(80, 99, 5));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.jitrace.app.goods.lot.LotService;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.PackGoods;
+import com.jitrace.app.goods.movement.command.PackGoodsCommand;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -32,7 +32,7 @@ class PartlySoldCaseTest {
     static void sellFromACase() {
         TestChannel.certified(WINE.asBrand(() -> APPLICATION
                 .the(MovementService.class)
-                .record(new PackGoods(WINE.items(0, 11), Optional.empty(), Optional.empty(), Optional.empty()))));
+                .record(new PackGoodsCommand(WINE.items(0, 11), Optional.empty(), Optional.empty(), Optional.empty()))));
         GoodsSelection box = new GoodsSelection.OfUnit(APPLICATION
                 .the(Databases.class)
                 .readOnly(

@@ -14,10 +14,10 @@ class ProofsTest {
     @Test
     void aLineOfTheFileIsAProofForItsDomainOnly(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("domain-proofs.csv");
-        DomainTokens proofs = new FileDomainTokens(file, (domain, token) -> Optional.empty());
+        DomainTokenLookup proofs = new DomainTokenFileLookup(file, (domain, token) -> Optional.empty());
         assertThat(proofs.look("a.example", "t")).isEmpty();
         Files.writeString(file, "a.example,t\n");
-        assertThat(proofs.look("a.example", "t")).contains(DomainTokens.Found.FILE);
+        assertThat(proofs.look("a.example", "t")).contains(DomainTokenLookup.Found.FILE);
         assertThat(proofs.look("b.example", "t")).isEmpty();
         assertThat(proofs.look("a.example", "u")).isEmpty();
     }

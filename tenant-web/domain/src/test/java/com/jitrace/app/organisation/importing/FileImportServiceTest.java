@@ -7,7 +7,7 @@ import com.jitrace.app.goods.custody.VisibleItemService;
 import com.jitrace.app.goods.fileimport.MovementImporter;
 import com.jitrace.app.goods.lot.LotImporter;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
 import com.jitrace.app.organisation.job.JobService;
@@ -83,7 +83,7 @@ class FileImportServiceTest {
         String id = sales(wine.code(1) + ",DE-HH\n" + wine.code(2) + ",DE-HH");
         String job = commitByJob(id, false).job();
         wine.asBrand(() ->
-                APPLICATION.the(MovementService.class).record(new SellGoods(wine.items(1, 1), TestChannel.HAMBURG)));
+                APPLICATION.the(MovementService.class).record(new SellGoodsCommand(wine.items(1, 1), TestChannel.HAMBURG)));
         APPLICATION.settle();
 
         assertThat(asBrand(() -> APPLICATION.the(JobService.class).find(job))

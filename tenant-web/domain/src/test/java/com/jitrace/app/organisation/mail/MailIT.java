@@ -5,7 +5,7 @@ import static com.jitrace.app.testing.TestPeople.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.inspection.SellerInspectionService;
-import com.jitrace.app.channel.inspection.SellerVisit;
+import com.jitrace.app.channel.inspection.SellerInspection;
 import com.jitrace.app.goods.code.CodeExportService;
 import com.jitrace.app.governance.AdmissionService;
 import com.jitrace.app.governance.ApplicantStatusService;
@@ -147,7 +147,7 @@ class MailIT {
                 ADMIN,
                 () -> APPLICATION
                         .the(SellerInspectionService.class)
-                        .record(new SellerVisit(true, "A web shop", "", "", List.of(), "")));
+                        .record(new SellerInspection(true, "A web shop", "", "", List.of(), "")));
         assertThat(inbox("kim@post.example")).noneMatch(mail -> mail.plain().contains("Test purchase"));
 
         APPLICATION.clock().move(Duration.ofDays(1));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class DatabaseOpenerTest {
     private final TestApplication application = TestApplication.running();
     private final Databases databases = application.the(Databases.class);
-    private final AdministratorLogin login =
+    private final DatabaseAdminLogin login =
             application.the(DatabaseServers.class).login(DatabaseServers.FIRST);
     private final DatabaseProvisioner databaseProvisioner = application.the(DatabaseProvisioner.class);
 

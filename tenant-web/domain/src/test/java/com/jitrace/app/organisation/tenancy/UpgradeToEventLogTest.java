@@ -2,12 +2,12 @@ package com.jitrace.app.organisation.tenancy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.delivery.DeliveryReportChanged;
+import com.jitrace.app.goods.delivery.DeliveryReportChangedEvent;
 import com.jitrace.app.organisation.event.EventLog;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.event.StoredEvent;
-import com.jitrace.app.organisation.job.JobEnded;
-import com.jitrace.app.supply.quality.NoticeGiven;
+import com.jitrace.app.organisation.job.JobEndedEvent;
+import com.jitrace.app.supply.quality.NoticeGivenEvent;
 import com.jitrace.app.testing.TestApplication;
 import java.security.SecureRandom;
 import java.sql.Connection;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class UpgradeToEventLogTest {
     private static final TestApplication APPLICATION = TestApplication.running();
 
-    private final AdministratorLogin login =
+    private final DatabaseAdminLogin login =
             APPLICATION.the(DatabaseServers.class).login(DatabaseServers.FIRST);
     private final OrganisationId organisation = OrganisationId.random(new SecureRandom());
 
@@ -53,14 +53,14 @@ class UpgradeToEventLogTest {
         assertThat(databases.of(organisation, Sql.of("SELECT idem_key FROM idempotency")::texts))
                 .containsExactly("answered");
         databases.inTransaction(organisation, () -> {
-            APPLICATION.the(EventPublisher.class).publishBlock(77, List.of(new JobEnded("old", "", "", false, "")));
+            APPLICATION.the(EventPublisher.class).publishBlock(77, List.of(new JobEndedEvent("old", "", "", false, "")));
             return true;
         });
         List<StoredEvent> events = APPLICATION.the(EventLog.class).after(organisation, 0, Set.of(), 9);
-        assertThat(events).extracting(StoredEvent::type).containsExactly(DeliveryReportChanged.TYPE, NoticeGiven.TYPE);
-        assertThat(events.getFirst().as(DeliveryReportChanged.class))
-                .isEqualTo(new DeliveryReportChanged("waiting", 7));
-        assertThat(events.getLast().as(NoticeGiven.class)).isEqualTo(new NoticeGiven("waiting", "n", "t"));
+        assertThat(events).extracting(StoredEvent::type).containsExactly(DeliveryReportChangedEvent.TYPE, NoticeGivenEvent.TYPE);
+        assertThat(events.getFirst().as(DeliveryReportChangedEvent.class))
+                .isEqualTo(new DeliveryReportChangedEvent("waiting", 7));
+        assertThat(events.getLast().as(NoticeGivenEvent.class)).isEqualTo(new NoticeGivenEvent("waiting", "n", "t"));
     }
 
     private void migrate(String set, String historyTable, String version) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
@@ -208,7 +208,7 @@ class AssemblyServiceTest {
         return faults(works.admin(
                 MovementService.class,
                 movementService -> movementService.record(
-                        new ShipGoods(GoodsSelection.Codes.of(code), works.supplierParty, PLACE))));
+                        new ShipGoodsCommand(GoodsSelection.Codes.of(code), works.supplierParty, PLACE))));
     }
 
     private static List<String> faults(RecordingResult recorded) {

@@ -21,12 +21,12 @@ class GateUnitDecisionTest {
     private static final GateScanFacts RECALLED =
             new Known(BRAKE, Whereabouts.ARRIVING_IN_UNIT, true, true, new Warnings(true, false));
 
-    private static UnitFacts.Stretch stretch(int first, int last, GateScanFacts facts) {
-        return new UnitFacts.Stretch("BATCH", new ItemStateRun.Span(first, last), facts);
+    private static ScannedUnitFacts.Stretch stretch(int first, int last, GateScanFacts facts) {
+        return new ScannedUnitFacts.Stretch("BATCH", new ItemStateRun.Span(first, last), facts);
     }
 
-    private static GateUnitDecision judged(Whereabouts where, UnitFacts.Stretch... parts) {
-        return GateUnitDecision.of(new UnitFacts("a".repeat(32), where, List.of(parts)), EXPECTED);
+    private static GateUnitDecision judged(Whereabouts where, ScannedUnitFacts.Stretch... parts) {
+        return GateUnitDecision.of(new ScannedUnitFacts("a".repeat(32), where, List.of(parts)), EXPECTED);
     }
 
     @Test

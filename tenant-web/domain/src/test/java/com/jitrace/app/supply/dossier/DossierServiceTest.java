@@ -6,7 +6,7 @@ import com.jitrace.app.goods.catalogue.ProductForm;
 import com.jitrace.app.goods.catalogue.ProductService;
 import com.jitrace.app.goods.media.MediaUploadService;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.ReleaseGoods;
+import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Role;
@@ -46,7 +46,7 @@ class DossierServiceTest {
         assertThat(brand.as(
                         Role.BRAND_ADMIN,
                         () -> movementService.record(
-                                new ReleaseGoods(new GoodsSelection.Range(ref, 0, 1), Optional.empty()))))
+                                new ReleaseGoodsCommand(new GoodsSelection.Range(ref, 0, 1), Optional.empty()))))
                 .isInstanceOf(RecordingResult.Waiting.class);
         application.settle();
         DossierService dossierService = application.the(DossierService.class);

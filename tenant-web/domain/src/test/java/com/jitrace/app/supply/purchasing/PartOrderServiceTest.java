@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.MovementCommand;
-import com.jitrace.app.goods.movement.command.ReceiveGoods;
-import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.command.ReceiveGoodsCommand;
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.governance.PartnerVisibilityService;
@@ -224,9 +224,9 @@ class PartOrderServiceTest {
         GoodsSelection seal = new GoodsSelection.Range(works.ref, 0, 0);
         works.recorded(works.supplier(
                 MovementService.class,
-                movementService -> movementService.record(new ShipGoods(seal, party, TestWorks.PLACE))));
+                movementService -> movementService.record(new ShipGoodsCommand(seal, party, TestWorks.PLACE))));
         for (MovementCommand step : List.of(
-                new ReceiveGoods(seal, TestWorks.PLACE), new ShipGoods(seal, works.makerParty, TestWorks.PLACE))) {
+                new ReceiveGoodsCommand(seal, TestWorks.PLACE), new ShipGoodsCommand(seal, works.makerParty, TestWorks.PLACE))) {
             works.recorded(dealer.as(
                     Role.DISTRIBUTOR,
                     () -> works.application.the(MovementService.class).record(step)));

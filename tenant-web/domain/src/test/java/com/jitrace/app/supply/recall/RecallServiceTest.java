@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.goods.fileimport.MovementImportService;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.PackGoods;
-import com.jitrace.app.goods.movement.command.ReceiveGoods;
-import com.jitrace.app.goods.movement.command.ReleaseGoods;
-import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.command.PackGoodsCommand;
+import com.jitrace.app.goods.movement.command.ReceiveGoodsCommand;
+import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Role;
@@ -40,7 +40,7 @@ class RecallServiceTest {
     void aLotIsFoundOnEachProductAndInEachSpelling() {
         TestChannel magnum = TestChannel.of("Magnum of one tank");
         TestChannel.certified(wine.asBrand(
-                () -> movementService.record(new ReleaseGoods(wine.items(60, 62), "Tank A-1", Optional.empty()))));
+                () -> movementService.record(new ReleaseGoodsCommand(wine.items(60, 62), "Tank A-1", Optional.empty()))));
         String file = "code,批号\n%s,tank a–1\n%s,TANK\u00a0Ａ-1\n%s,Tank A-1\n%s,Tank A1\n%s,"
                 .formatted(wine.code(63), magnum.code(60), magnum.code(61), magnum.code(62), magnum.code(63));
         MovementImportService movementImportService = APPLICATION.the(MovementImportService.class);
@@ -109,15 +109,15 @@ class RecallServiceTest {
         String shop = wine.shop().party(wine.brand());
 
         for (GoodsSelection goods : List.of(wine.items(4, 5), new GoodsSelection.Codes(List.of(box)))) {
-            assertThat(wine.asBrand(() -> movementService.record(new ShipGoods(goods, shop, Optional.empty())))
+            assertThat(wine.asBrand(() -> movementService.record(new ShipGoodsCommand(goods, shop, Optional.empty())))
                             .toString())
                     .contains("capture.only-back");
         }
         assertThat(shipFromShop(second.party(wine.brand())).toString()).contains("capture.only-back");
         TestChannel.certified(shipFromShop(wine.brand().party(wine.brand())));
         TestChannel.certified(
-                wine.asBrand(() -> movementService.record(new ReceiveGoods(wine.items(0, 3), Optional.empty()))));
-        assertThat(wine.asBrand(() -> movementService.record(new ShipGoods(wine.items(0, 3), shop, Optional.empty())))
+                wine.asBrand(() -> movementService.record(new ReceiveGoodsCommand(wine.items(0, 3), Optional.empty()))));
+        assertThat(wine.asBrand(() -> movementService.record(new ShipGoodsCommand(wine.items(0, 3), shop, Optional.empty())))
                         .toString())
                 .as("out again")
                 .contains("capture.only-back");
@@ -125,12 +125,12 @@ class RecallServiceTest {
 
     private RecordingResult shipFromShop(String party) {
         return wine.asShop(
-                () -> movementService.record(new ShipGoods(wine.items(0, 3), party, Optional.of(TestChannel.HAMBURG))));
+                () -> movementService.record(new ShipGoodsCommand(wine.items(0, 3), party, Optional.of(TestChannel.HAMBURG))));
     }
 
     private String pack(GoodsSelection contents) {
         RecordingResult packed = wine.asBrand(() ->
-                movementService.record(new PackGoods(contents, Optional.empty(), Optional.empty(), Optional.empty())));
+                movementService.record(new PackGoodsCommand(contents, Optional.empty(), Optional.empty(), Optional.empty())));
         TestChannel.certified(packed);
         return ((RecordingResult.Waiting) packed).unit().orElseThrow().label();
     }

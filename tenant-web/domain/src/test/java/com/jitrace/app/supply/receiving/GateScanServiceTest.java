@@ -6,7 +6,7 @@ import static com.jitrace.app.testing.TestWorks.THICK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.CorrectRecord;
+import com.jitrace.app.goods.movement.command.CorrectRecordCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
@@ -101,7 +101,7 @@ class GateScanServiceTest {
         long shipment = WORKS.read(() -> Sql.of("SELECT outbox_id FROM receiving_part WHERE item_index = 10")
                 .number(TestApplication.running().the(Session.class)));
         RecordingResult corrected = WORKS.admin(
-                MovementService.class, movementService -> movementService.record(new CorrectRecord(shipment, PLACE)));
+                MovementService.class, movementService -> movementService.record(new CorrectRecordCommand(shipment, PLACE)));
         assertThat(corrected).as("a correction is no way in").isInstanceOf(RecordingResult.NotRecorded.class);
         assertThat(WORKS.holder(10)).isEmpty();
         takeBack("too thick");

@@ -25,6 +25,6 @@ class OnlyWayInTest {
                 .as(
                         "those in goods write through EventRecorder, which asks about the gate; a transfer receives only what is held already; a workshop's spare is judged by SparePartInspector")
                 .containsExactlyInAnyOrder(
-                        "GateDecisionLog", "PartSwap", "PlannedEntry", "ReceiptEntryBuilder", "SettlementPlanner");
+                        "GateDecisionLog", "PartSwap", "PlannedEntry", "ReceiptEntryBuilder", "DiscrepancySettlementPlanner");
     }
 }

@@ -72,7 +72,7 @@ class MillionPartsIT {
         // Hibernate's first query loads its parser, which a server has done at its start
         long relations = DATABASES.of(
                 MAKER,
-                session -> session.createQuery("select count(*) from PartUse", Long.class)
+                session -> session.createQuery("select count(*) from InstalledPartRange", Long.class)
                         .getSingleResult());
         assertThat(relations).isEqualTo(RELATIONS);
     }

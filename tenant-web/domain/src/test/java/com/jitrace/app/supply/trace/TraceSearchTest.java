@@ -3,7 +3,7 @@ package com.jitrace.app.supply.trace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.app.sync.readmodel.PartUse;
+import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -85,7 +85,7 @@ class TraceSearchTest {
                     for (TraceOrigin.Stretch one : level) {
                         found.add(inside.getOrDefault(one.span().first(), List.of()).stream()
                                 .<TraceSearch.Found>map(
-                                        i -> new TraceSearch.Near(stretch(i), PartUse.Deed.UNTOLD, PartUse.Deed.UNTOLD))
+                                        i -> new TraceSearch.Near(stretch(i), InstalledPartRange.Deed.UNTOLD, InstalledPartRange.Deed.UNTOLD))
                                 .toList());
                     }
                     return found;

@@ -3,7 +3,7 @@ package com.jitrace.app.sync.journey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.ReleaseGoods;
+import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -37,7 +37,7 @@ class JourneyCacheTest {
         compare();
         TestChannel.certified(channel.asBrand(() -> application
                 .the(MovementService.class)
-                .record(new ReleaseGoods(items(2, 57), "L-1", Optional.empty()))));
+                .record(new ReleaseGoodsCommand(items(2, 57), "L-1", Optional.empty()))));
         compare();
         channel.ship(items(4, 55));
         compare();

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.MovementCommand;
-import com.jitrace.app.goods.movement.command.PackGoods;
-import com.jitrace.app.goods.movement.command.ReceiveGoods;
-import com.jitrace.app.goods.movement.command.ReturnGoods;
-import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.movement.command.PackGoodsCommand;
+import com.jitrace.app.goods.movement.command.ReceiveGoodsCommand;
+import com.jitrace.app.goods.movement.command.ReturnGoodsCommand;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -53,9 +53,9 @@ class ParkedBatchesTest {
         wine.ship(wine.items(0, 1));
         wine.receive(wine.items(0, 0));
         List<Long> rows = Stream.<MovementCommand>of(
-                        new SellGoods(wine.items(0, 0), new PlaceInput("DE-HH", "Hamburg")),
-                        new ReturnGoods(wine.items(0, 0), Optional.empty()),
-                        new ReceiveGoods(wine.items(1, 1), Optional.empty()))
+                        new SellGoodsCommand(wine.items(0, 0), new PlaceInput("DE-HH", "Hamburg")),
+                        new ReturnGoodsCommand(wine.items(0, 0), Optional.empty()),
+                        new ReceiveGoodsCommand(wine.items(1, 1), Optional.empty()))
                 .map(command -> ((RecordingResult.Waiting) wine.asShop(() -> movementService.record(command)))
                         .outboxIds()
                         .getFirst())
@@ -79,12 +79,12 @@ class ParkedBatchesTest {
     @Test
     void aBatchDependsOnThoseAboutItsGoodsAndOnThoseThatCreateWhatItNames() {
         TestChannel.certified(wine.asBrand(() -> movementService.record(
-                new PackGoods(wine.items(0, 5), Optional.empty(), Optional.empty(), Optional.empty()))));
+                new PackGoodsCommand(wine.items(0, 5), Optional.empty(), Optional.empty(), Optional.empty()))));
         String unit = databases
                 .read(wine.brand().id(), Sql.of("SELECT MAX(unit) FROM rm_run WHERE ref = ?", wine.ref())::texts)
                 .getFirst();
-        StatementFootprint shipment = footprint(new Ship(Goods.unit(unit), ID, Optional.empty(), NO_DETAILS));
-        StatementFootprint recallOfLot = footprint(new Recall(new Scope.OfLot(ID), Optional.empty(), Optional.empty()));
+        StatementSubjects shipment = footprint(new Ship(Goods.unit(unit), ID, Optional.empty(), NO_DETAILS));
+        StatementSubjects recallOfLot = footprint(new Recall(new Scope.OfLot(ID), Optional.empty(), Optional.empty()));
 
         assertThat(shipmentOf(5).dependsOn(shipment)).isTrue();
         assertThat(shipmentOf(6).dependsOn(shipment)).isFalse();
@@ -111,7 +111,7 @@ class ParkedBatchesTest {
         assertThat(parked.deliver(destination, delivery, hanging::add)).isFalse();
         parked.park(
                 batch,
-                new StatementFootprint(APPLICATION.the(ItemQueries.class), APPLICATION.the(UnitRepository.class)));
+                new StatementSubjects(APPLICATION.the(ItemQueries.class), APPLICATION.the(UnitRepository.class)));
         parked.retry(hanging::add);
         assertThat(parked.count()).isOne();
 
@@ -122,14 +122,14 @@ class ParkedBatchesTest {
         assertThat(hanging).isEmpty();
     }
 
-    private StatementFootprint shipmentOf(int item) {
+    private StatementSubjects shipmentOf(int item) {
         return footprint(new Ship(Goods.items(wine.ref(), Ranges.of(item, item)), ID, Optional.empty(), NO_DETAILS));
     }
 
-    private StatementFootprint footprint(Statement statement) {
+    private StatementSubjects footprint(Statement statement) {
         return databases.readOnly(
                 wine.brand().id(),
-                () -> StatementFootprint.of(
+                () -> StatementSubjects.of(
                         APPLICATION.the(ItemQueries.class), APPLICATION.the(UnitRepository.class), List.of(statement)));
     }
 

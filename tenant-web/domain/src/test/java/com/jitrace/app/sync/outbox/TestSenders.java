@@ -26,7 +26,7 @@ final class TestSenders {
                 application.the(HeldDecisionService.class),
                 TestApplication.running().the(KeyRepository.class),
                 TestApplication.running().the(OutboxRepository.class));
-        BatchSettler batchSettler = new BatchSettler(
+        BatchOutcomeRecorder batchOutcomeRecorder = new BatchOutcomeRecorder(
                 databases,
                 outboxSigner,
                 application.the(EventPublisher.class),
@@ -39,10 +39,10 @@ final class TestSenders {
                 new BatchSubmitter(
                         databases,
                         chain,
-                        application.the(BatchDeliveries.class),
-                        batchSettler,
+                        application.the(BatchDataDeliverer.class),
+                        batchOutcomeRecorder,
                         TestApplication.running().the(OutboxRepository.class)),
-                application.the(BatchDeliveries.class),
+                application.the(BatchDataDeliverer.class),
                 node,
                 clock,
                 TestApplication.running().the(OutboxRepository.class));

@@ -3,7 +3,7 @@ package com.jitrace.app.sync.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.outbox.OutboxSender;
@@ -68,7 +68,7 @@ class WorkWhereItIsDueTest {
     private long statementsToProjectTheSaleOf(int item) {
         channel.asShop(() -> application
                 .the(MovementService.class)
-                .record(new SellGoods(channel.items(item, item), TestChannel.HAMBURG)));
+                .record(new SellGoodsCommand(channel.items(item, item), TestChannel.HAMBURG)));
         application.the(OutboxSender.class).round(channel.shop().id());
         application.certify();
         long statements = application.count(projector::round).statements();

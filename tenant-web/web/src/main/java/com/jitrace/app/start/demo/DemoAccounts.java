@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.ApiKeyIssuer;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.organisation.account.WorkOrigin;
+import com.jitrace.app.organisation.account.UserActionChannel;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -54,14 +54,14 @@ class DemoAccounts {
             if (demo.keys.stream().noneMatch(key -> key.role().equals(signIn.role()))
                     && accountService.byLogin(signIn.user()).isPresent()) {
                 demo.keys.add(
-                        new DemoFile.Key(signIn.role(), apiKeyIssuer.issue(signIn.user(), "demo", DemoSeeding.VALID)));
+                        new DemoFile.Key(signIn.role(), apiKeyIssuer.issue(signIn.user(), "demo", DemoDataSeeder.VALID)));
             }
         }
     }
 
     <T> T as(String login, Supplier<T> work) {
         SignedInUser actor = accountService.byLogin(login).orElseThrow();
-        user.actAs(actor, WorkOrigin.ACCEPTED_JOB);
+        user.actAs(actor, UserActionChannel.ACCEPTED_JOB);
         return work.get();
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.start.demo;
 
 import com.jitrace.app.governance.AdmissionService;
-import com.jitrace.app.governance.Proposal;
+import com.jitrace.app.governance.GovernanceProposal;
 import com.jitrace.app.governance.ProposalService;
 import com.jitrace.app.governance.tier.AuthorisationPreset;
 import com.jitrace.app.governance.tier.PartnerAdmissionService;
@@ -55,16 +55,16 @@ class DemoAdmission {
         this.partnershipRepository = partnershipRepository;
     }
 
-    void foundOperator(DemoJourney.ChainWait done) {
+    void foundOperator(DemoGoodsJourney.ChainWait done) {
         proposeAndApprove(
-                () -> admissionService.foundOperator(DemoSeeding.OPERATOR),
-                view -> view.kind() != Proposal.Kind.BRAND,
+                () -> admissionService.foundOperator(DemoDataSeeder.OPERATOR),
+                view -> view.kind() != GovernanceProposal.Kind.BRAND,
                 done);
     }
 
-    void admitPartner(OrganisationId brand, OrganisationId partner, DemoJourney.ChainWait done) {
+    void admitPartner(OrganisationId brand, OrganisationId partner, DemoGoodsJourney.ChainWait done) {
         proposeAndApprove(
-                () -> admissionService.admitPartner(brand, partner), view -> view.kind() != Proposal.Kind.BRAND, done);
+                () -> admissionService.admitPartner(brand, partner), view -> view.kind() != GovernanceProposal.Kind.BRAND, done);
         List<String> party = List.of(organisationDirectory
                 .findParty(partner, brand, PartyScope.ACTIVE_OR_OFFERED)
                 .orElseThrow()
@@ -81,7 +81,7 @@ class DemoAdmission {
             OrganisationId brand,
             OrganisationId partner,
             AuthorisationPreset kind,
-            DemoJourney.ChainWait done) {
+            DemoGoodsJourney.ChainWait done) {
         PartnerForm form = new PartnerForm("", "", partner.value(), kind.name(), "DE", PartnerForm.USUAL_DAYS, false);
         if (accounts.as(login, () -> partnerAdmissionService.admit("", form))
                 instanceof PartnerAdmissionService.Admitted admitted) {
@@ -94,17 +94,17 @@ class DemoAdmission {
     }
 
     /** Signs no other proposal, because the demo may already be in use. */
-    Organisation admitBrand(String name, String domain, String prefix, DemoJourney.ChainWait done) {
+    Organisation admitBrand(String name, String domain, String prefix, DemoGoodsJourney.ChainWait done) {
         if (organisationDirectory.named(name).isEmpty()) {
             AdmissionService.Grant grant =
-                    new AdmissionService.Grant(LICENSED_CODES, clock.millis() + DemoSeeding.VALID.toMillis());
+                    new AdmissionService.Grant(LICENSED_CODES, clock.millis() + DemoDataSeeder.VALID.toMillis());
             NewBrand newcomer = new NewBrand(name, domain, prefix, "FILE", clock.millis());
             Predicate<ProposalService.View> own =
-                    view -> view.kind() == Proposal.Kind.BRAND && view.about().startsWith(name + ",");
+                    view -> view.kind() == GovernanceProposal.Kind.BRAND && view.about().startsWith(name + ",");
             proposeAndApprove(
                     () -> proposalService.all().stream()
                                     .filter(own)
-                                    .anyMatch(view -> view.state() == Proposal.State.OPEN)
+                                    .anyMatch(view -> view.state() == GovernanceProposal.State.OPEN)
                             ? Optional.empty()
                             : Optional.of(admissionService.proposeBrand(
                                     newcomer, new AdmissionService.First("", "", ""), grant)),
@@ -117,15 +117,15 @@ class DemoAdmission {
     private void proposeAndApprove(
             Supplier<Optional<ProposalService.Stands>> proposal,
             Predicate<ProposalService.View> own,
-            DemoJourney.ChainWait done) {
+            DemoGoodsJourney.ChainWait done) {
         OrganisationId home = organisationDirectory
-                .register(Organisation.Kind.OPERATOR, DemoSeeding.OPERATOR, null, "")
+                .register(Organisation.Kind.OPERATOR, DemoDataSeeder.OPERATOR, null, "")
                 .id();
         accounts.as("operator@demo", proposal);
         accounts.as("operator-2@demo", () -> {
             for (ProposalService.View view : proposalService.all()) {
                 if (own.test(view)
-                        && view.state() == Proposal.State.OPEN
+                        && view.state() == GovernanceProposal.State.OPEN
                         && proposalService.approve(view.id()) instanceof ProposalService.NotTaken not) {
                     throw new IllegalStateException("the demo's second operator could not sign: " + not.code());
                 }

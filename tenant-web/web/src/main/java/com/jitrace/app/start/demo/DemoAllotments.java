@@ -26,7 +26,7 @@ class DemoAllotments {
         this.clock = clock;
     }
 
-    void grant(DemoJourney.Cast cast, String supplier, DemoDesign.Products products, DemoJourney.ChainWait done) {
+    void grant(DemoGoodsJourney.Cast cast, String supplier, DemoPartNumberSetup.Products products, DemoGoodsJourney.ChainWait done) {
         done.untilFinal(cast.brand(), authorisationService.authorise(supplier, scope(products)));
         for (String part : List.of(products.bottle(), products.cork())) {
             done.until(
@@ -34,7 +34,7 @@ class DemoAllotments {
         }
     }
 
-    private AuthorisationService.Scope scope(DemoDesign.Products products) {
+    private AuthorisationService.Scope scope(DemoPartNumberSetup.Products products) {
         long now = clock.millis();
         return new AuthorisationService.Scope(
                 Set.of(Act.COMMISSION, Act.SHIP),

@@ -8,14 +8,14 @@ import java.util.List;
 /** Makes those of the demo's further brands that its file does not list yet. */
 @ApplicationScoped
 class DemoBrands {
-    private final DemoPlace place;
+    private final DemoFileLocation place;
     private final DemoAdmission admission;
     private final DemoPacks packs;
     private final DemoTiers tiers;
     private final DemoDistillery distillery;
 
     @Inject
-    DemoBrands(DemoPlace place, DemoAdmission admission, DemoPacks packs, DemoTiers tiers, DemoDistillery distillery) {
+    DemoBrands(DemoFileLocation place, DemoAdmission admission, DemoPacks packs, DemoTiers tiers, DemoDistillery distillery) {
         this.place = place;
         this.admission = admission;
         this.packs = packs;
@@ -23,37 +23,37 @@ class DemoBrands {
         this.distillery = distillery;
     }
 
-    void makeTiers(DemoFile demo, DemoChain chain, DemoProgress progress) {
+    void makeTiers(DemoFile demo, DemoChainWaiter demoChainWaiter, DemoProgress progress) {
         if (place.parts() && DemoTiers.affectedBike(demo).isEmpty()) {
             progress.say("makers of cells, batteries and bikes");
-            chain.untilOpen();
-            tiers.make(demo, chain);
+            demoChainWaiter.untilOpen();
+            tiers.make(demo, demoChainWaiter);
             demo.write();
         }
     }
 
-    void makeDistillery(DemoFile demo, DemoChain chain, DemoProgress progress) {
+    void makeDistillery(DemoFile demo, DemoChainWaiter demoChainWaiter, DemoProgress progress) {
         if (place.parts() && demo.cities.isEmpty()) {
             progress.say("a distillery with dealers in cities");
-            chain.untilOpen();
-            distillery.make(demo, admission.admitBrand("示例酒业", "baijiu.example", "9527314", chain), chain);
+            demoChainWaiter.untilOpen();
+            distillery.make(demo, admission.admitBrand("示例酒业", "baijiu.example", "9527314", demoChainWaiter), demoChainWaiter);
         }
     }
 
     /** The examples of the one pack that the tour shows. */
-    void makePassport(DemoFile demo, DemoChain chain, DemoProgress progress) {
+    void makePassport(DemoFile demo, DemoChainWaiter demoChainWaiter, DemoProgress progress) {
         List<PackDescription> shown = missingPacks(demo).stream()
                 .filter(pack -> pack.id().equals(DemoTour.PACK))
                 .toList();
         if (!shown.isEmpty()) {
             progress.say("a battery's passport");
-            make(demo, shown, chain);
+            make(demo, shown, demoChainWaiter);
         }
     }
 
-    void makePacks(DemoFile demo, DemoChain chain) {
+    void makePacks(DemoFile demo, DemoChainWaiter demoChainWaiter) {
         if (!missingPacks(demo).isEmpty()) {
-            make(demo, missingPacks(demo), chain);
+            make(demo, missingPacks(demo), demoChainWaiter);
         }
     }
 
@@ -61,9 +61,9 @@ class DemoBrands {
         return place.packs() ? packs.missing(demo) : List.of();
     }
 
-    private void make(DemoFile demo, List<PackDescription> some, DemoChain chain) {
-        chain.untilOpen();
+    private void make(DemoFile demo, List<PackDescription> some, DemoChainWaiter demoChainWaiter) {
+        demoChainWaiter.untilOpen();
         packs.make(
-                demo, admission.admitBrand("Example Industries", "industries.example", "9527310", chain), some, chain);
+                demo, admission.admitBrand("Example Industries", "industries.example", "9527310", demoChainWaiter), some, demoChainWaiter);
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.start.demo;
 
-import com.jitrace.app.consumer.scananalysis.CheckIncrement;
+import com.jitrace.app.consumer.scananalysis.CheckCountIncrement;
 import com.jitrace.app.consumer.scananalysis.CheckWriter;
 import com.jitrace.app.consumer.scananalysis.CountedCheck;
 import com.jitrace.app.consumer.scananalysis.SourceNetwork;
@@ -60,7 +60,7 @@ class DemoCityChecks {
         return new CountedCheck(
                 verdictService.look(codes.get(bottle)).checked().orElseThrow(),
                 Duration.ofMillis(clock.millis()).toDays() - bottle % DAYS,
-                new CheckIncrement.Reader(location.region()),
+                new CheckCountIncrement.Reader(location.region()),
                 "",
                 SourceNetwork.of("2001:db8:" + Integer.toHexString(bottle) + "::1"),
                 location);

@@ -29,7 +29,7 @@ class DemoConsents {
     }
 
     /** @param party the maker's at its customer, which has approved the product */
-    void give(DemoTier maker, String party, DemoJourney.ChainWait done) {
+    void give(DemoTier maker, String party, DemoGoodsJourney.ChainWait done) {
         SupplyConsentService.Outcome outcome = accounts.as(maker.login(), () -> {
             partnershipOfferService.accept(party);
             done.until(() -> find(party).isPresent());

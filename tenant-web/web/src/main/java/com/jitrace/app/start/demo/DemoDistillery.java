@@ -16,22 +16,22 @@ class DemoDistillery {
 
     private final DemoAccounts accounts;
     private final DemoDistilleryGoods goods;
-    private final DemoExport exports;
+    private final DemoCodeExport demoCodeExport;
     private final DemoCityChecks checks;
 
     @Inject
-    DemoDistillery(DemoAccounts accounts, DemoDistilleryGoods goods, DemoExport exports, DemoCityChecks checks) {
+    DemoDistillery(DemoAccounts accounts, DemoDistilleryGoods goods, DemoCodeExport demoCodeExport, DemoCityChecks checks) {
         this.accounts = accounts;
         this.goods = goods;
-        this.exports = exports;
+        this.demoCodeExport = demoCodeExport;
         this.checks = checks;
     }
 
-    void make(DemoFile demo, Organisation brand, DemoJourney.ChainWait done) {
+    void make(DemoFile demo, Organisation brand, DemoGoodsJourney.ChainWait done) {
         accounts.open(demo, brand.id(), ADMIN, Set.of(Role.BRAND_ADMIN, Role.BRAND_USER));
         accounts.open(demo, brand.id(), ADMIN + "-2", Set.of(Role.BRAND_ADMIN, Role.BRAND_USER));
         String ref = accounts.as(ADMIN + "@demo", () -> goods.supplyDealers(brand, done));
-        List<String[]> rows = exports.lines(ADMIN, ref, accounts::as, done);
+        List<String[]> rows = demoCodeExport.lines(ADMIN, ref, accounts::as, done);
         checks.store(brand.id(), rows.stream().map(row -> row[2]).toList());
         accounts.issueKeys(demo);
         list(demo, DIVERTED, rows.get(DemoDealer.SHANTOU.lastBottle()), DemoDealer.SHENZHEN.city());

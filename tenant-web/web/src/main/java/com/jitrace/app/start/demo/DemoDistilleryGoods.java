@@ -2,8 +2,8 @@ package com.jitrace.app.start.demo;
 
 import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.ReleaseGoods;
-import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.site.SiteService;
@@ -38,21 +38,21 @@ class DemoDistilleryGoods {
     }
 
     /** Returns the batch. */
-    String supplyDealers(Organisation brand, DemoJourney.ChainWait done) {
+    String supplyDealers(Organisation brand, DemoGoodsJourney.ChainWait done) {
         siteService.chooseZone("Asia/Shanghai");
         String product = makers.product(brand, 1, "示例窖藏 52度 500毫升", "浓香型白酒。演示用的虚构产品。", done)
                 .id();
         int bottles = DemoDealer.ALL.size() * DemoDealer.BOTTLES;
-        String ref = DemoJourney.order(codeOrderService, brand.id(), product, bottles, done);
-        DemoJourney.move(
+        String ref = DemoGoodsJourney.order(codeOrderService, brand.id(), product, bottles, done);
+        DemoGoodsJourney.move(
                 brand.id(),
                 movementService.record(
-                        new ReleaseGoods(new GoodsSelection.Range(ref, 0, bottles - 1), "JC-0101", DISTILLERY)),
+                        new ReleaseGoodsCommand(new GoodsSelection.Range(ref, 0, bottles - 1), "JC-0101", DISTILLERY)),
                 done);
         for (DemoDealer dealer : DemoDealer.ALL) {
             String party = silent.partner(brand.id(), dealer.name(), dealer.city(), done);
             GoodsSelection.Range goods = new GoodsSelection.Range(ref, dealer.firstBottle(), dealer.lastBottle());
-            silent.deliver(brand.id(), party, ref, new ShipGoods(goods, party, DISTILLERY), done);
+            silent.deliver(brand.id(), party, ref, new ShipGoodsCommand(goods, party, DISTILLERY), done);
         }
         return ref;
     }

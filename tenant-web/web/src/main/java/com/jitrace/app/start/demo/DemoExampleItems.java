@@ -3,8 +3,8 @@ package com.jitrace.app.start.demo;
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.RecordStep;
-import com.jitrace.app.goods.movement.command.ReleaseGoods;
+import com.jitrace.app.goods.movement.command.RecordStepCommand;
+import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.tenancy.Organisation;
@@ -31,17 +31,17 @@ class DemoExampleItems {
     }
 
     /** Returns their batch. */
-    String make(Organisation brand, PackDescription pack, Example example, DemoJourney.ChainWait done) {
-        String ref = DemoJourney.order(
+    String make(Organisation brand, PackDescription pack, Example example, DemoGoodsJourney.ChainWait done) {
+        String ref = DemoGoodsJourney.order(
                 codeOrderService, brand.id(), products.store(brand, pack, example, done), ITEMS, done);
         GoodsSelection all = new GoodsSelection.Range(ref, 0, ITEMS - 1);
-        DemoJourney.move(
+        DemoGoodsJourney.move(
                 brand.id(),
-                movementService.record(new ReleaseGoods(all, DemoExampleProducts.LOT, Optional.of(HAMBURG))),
+                movementService.record(new ReleaseGoodsCommand(all, DemoExampleProducts.LOT, Optional.of(HAMBURG))),
                 done);
         for (Example.Step step : example.steps()) {
-            RecordStep command = new RecordStep(all, pack.qualified(step.step().id()), Optional.of(HAMBURG));
-            DemoJourney.move(
+            RecordStepCommand command = new RecordStepCommand(all, pack.qualified(step.step().id()), Optional.of(HAMBURG));
+            DemoGoodsJourney.move(
                     brand.id(), movementService.record(command, DemoExampleProducts.named(pack, step.values())), done);
         }
         return ref;

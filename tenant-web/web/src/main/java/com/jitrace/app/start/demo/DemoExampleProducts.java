@@ -51,7 +51,7 @@ class DemoExampleProducts {
     }
 
     /** Returns the product's id. */
-    String store(Organisation brand, PackDescription pack, Example example, DemoJourney.ChainWait done) {
+    String store(Organisation brand, PackDescription pack, Example example, DemoGoodsJourney.ChainWait done) {
         List<Product> known = productCatalogue.all(brand.id());
         String gtin = known.stream()
                 .filter(product -> product.name().equals(example.name())

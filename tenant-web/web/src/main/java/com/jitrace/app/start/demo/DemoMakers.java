@@ -42,11 +42,11 @@ class DemoMakers {
     }
 
     /** @param number its own, from 1 to 9 */
-    Product product(Organisation brand, int number, String name, DemoJourney.ChainWait done) {
+    Product product(Organisation brand, int number, String name, DemoGoodsJourney.ChainWait done) {
         return product(brand, number, name, "An invented product of the demo.", done);
     }
 
-    Product product(Organisation brand, int number, String name, String description, DemoJourney.ChainWait done) {
+    Product product(Organisation brand, int number, String name, String description, DemoGoodsJourney.ChainWait done) {
         String gtin = Gtin.withCheck("0" + brand.prefixes() + "0000" + number).value();
         ProductForm form = new ProductForm(
                 gtin, name, description, Map.of(), List.of(), List.of(), List.of(), List.of(), List.of());
@@ -57,7 +57,7 @@ class DemoMakers {
     }
 
     /** Makes a supplier's product the one part of the brand's own. */
-    void buy(Organisation brand, String supplier, Product bought, Product whole, DemoJourney.ChainWait done) {
+    void buy(Organisation brand, String supplier, Product bought, Product whole, DemoGoodsJourney.ChainWait done) {
         String part = product(brand, 2, bought.name(), done).id();
         specificationService.specify(part, TracingMode.PIECE, new Specification(List.of(), List.of()));
         billOfMaterialService.save(whole.id(), List.of(new BillOfMaterialView.Line(part, 1, TracingMode.PIECE, true)));

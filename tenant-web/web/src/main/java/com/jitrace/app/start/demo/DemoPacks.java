@@ -1,7 +1,7 @@
 package com.jitrace.app.start.demo;
 
 import com.jitrace.app.extension.BrandPackSettings;
-import com.jitrace.app.extension.InstalledPacks;
+import com.jitrace.app.extension.InstalledPackRegistry;
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.extension.PackSettingsService;
 import com.jitrace.app.organisation.account.Role;
@@ -23,35 +23,35 @@ class DemoPacks {
     private static final Logger LOG = Logger.getLogger(DemoPacks.class.getName());
     private static final String ADMIN = "packs-admin";
 
-    private final InstalledPacks installed;
+    private final InstalledPackRegistry installedPackRegistry;
     private final PackSettingsService packSettingsService;
     private final DemoAccounts accounts;
     private final DemoExampleItems items;
-    private final DemoExport exports;
+    private final DemoCodeExport demoCodeExport;
 
     @Inject
     DemoPacks(
-            InstalledPacks installed,
+            InstalledPackRegistry installedPackRegistry,
             PackSettingsService packSettingsService,
             DemoAccounts accounts,
             DemoExampleItems items,
-            DemoExport exports) {
-        this.installed = installed;
+            DemoCodeExport demoCodeExport) {
+        this.installedPackRegistry = installedPackRegistry;
         this.packSettingsService = packSettingsService;
         this.accounts = accounts;
         this.items = items;
-        this.exports = exports;
+        this.demoCodeExport = demoCodeExport;
     }
 
     /** The packs whose examples the file does not list yet. */
     List<PackDescription> missing(DemoFile demo) {
-        return installed.all().stream()
+        return installedPackRegistry.all().stream()
                 .filter(pack -> !pack.examples().isEmpty()
                         && demo.packs.stream().noneMatch(item -> item.pack().equals(pack.id())))
                 .toList();
     }
 
-    void make(DemoFile demo, Organisation brand, List<PackDescription> packs, DemoJourney.ChainWait done) {
+    void make(DemoFile demo, Organisation brand, List<PackDescription> packs, DemoGoodsJourney.ChainWait done) {
         accounts.open(demo, brand.id(), ADMIN, Set.of(Role.BRAND_ADMIN, Role.BRAND_USER));
         accounts.open(demo, brand.id(), ADMIN + "-2", Set.of(Role.BRAND_ADMIN, Role.BRAND_USER));
         accounts.issueKeys(demo);
@@ -72,7 +72,7 @@ class DemoPacks {
         }
     }
 
-    private List<DemoFile.ExampleItem> examples(Organisation brand, PackDescription pack, DemoJourney.ChainWait done) {
+    private List<DemoFile.ExampleItem> examples(Organisation brand, PackDescription pack, DemoGoodsJourney.ChainWait done) {
         String login = ADMIN + "@demo";
         if (accounts.as(
                         login,
@@ -83,7 +83,7 @@ class DemoPacks {
         List<DemoFile.ExampleItem> made = new ArrayList<>();
         for (Example example : pack.examples()) {
             String ref = accounts.as(login, () -> items.make(brand, pack, example, done));
-            exports.lines(ADMIN, ref, accounts::as, done)
+            demoCodeExport.lines(ADMIN, ref, accounts::as, done)
                     .forEach(row ->
                             made.add(new DemoFile.ExampleItem(pack.id(), example.name(), row[3], row[1], row[2])));
         }

@@ -1,7 +1,7 @@
 package com.jitrace.app.start.demo;
 
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.ReleaseGoods;
+import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -34,10 +34,10 @@ public class DemoParts {
     private static final PlaceInput REIMS = new PlaceInput("FR-GES", "Reims");
     private static final int CODE = 2;
 
-    private final DemoDesign design;
+    private final DemoPartNumberSetup demoPartNumberSetup;
     private final DemoSupply supply;
-    private final DemoJourney journey;
-    private final DemoExport exports;
+    private final DemoGoodsJourney demoGoodsJourney;
+    private final DemoCodeExport demoCodeExport;
     private final OrganisationDirectory organisationDirectory;
 
     @Inject
@@ -60,15 +60,15 @@ public class DemoParts {
 
     @Inject
     DemoParts(
-            DemoDesign design,
+            DemoPartNumberSetup demoPartNumberSetup,
             DemoSupply supply,
-            DemoJourney journey,
-            DemoExport exports,
+            DemoGoodsJourney demoGoodsJourney,
+            DemoCodeExport demoCodeExport,
             OrganisationDirectory organisationDirectory) {
-        this.design = design;
+        this.demoPartNumberSetup = demoPartNumberSetup;
         this.supply = supply;
-        this.journey = journey;
-        this.exports = exports;
+        this.demoGoodsJourney = demoGoodsJourney;
+        this.demoCodeExport = demoCodeExport;
         this.organisationDirectory = organisationDirectory;
     }
 
@@ -76,7 +76,7 @@ public class DemoParts {
         return demo.parts.stream().noneMatch(part -> part.state().equals("ASSEMBLED"));
     }
 
-    void make(DemoFile demo, DemoJourney.Cast cast, DemoJourney.InTheNameOf persons, DemoJourney.ChainWait done) {
+    void make(DemoFile demo, DemoGoodsJourney.Cast cast, DemoGoodsJourney.InTheNameOf persons, DemoGoodsJourney.ChainWait done) {
         DemoSupply.Way way = new DemoSupply.Way(
                 cast.distributor(),
                 organisationDirectory
@@ -84,8 +84,8 @@ public class DemoParts {
                         .orElseThrow()
                         .id(),
                 organisationDirectory.ownParty(cast.brand()).orElseThrow().id());
-        DemoDesign.Products products =
-                persons.as("brand-admin@demo", () -> design.draw(cast, way.supplierParty(), done));
+        DemoPartNumberSetup.Products products =
+                persons.as("brand-admin@demo", () -> demoPartNumberSetup.draw(cast, way.supplierParty(), done));
         List<String[]> bottles =
                 persons.as("supplier@demo", () -> supply.deliver(way, products.bottle(), List.of(), PIECES, done));
         List<String[]> corks =
@@ -116,7 +116,7 @@ public class DemoParts {
         codes.forEach(row -> demo.parts.add(new DemoFile.Part(state, row[3], row[1], row[CODE])));
     }
 
-    private String open(DemoDesign.Products products) {
+    private String open(DemoPartNumberSetup.Products products) {
         GateRequest wish = new GateRequest(
                 "Cellar door",
                 REIMS.region(),
@@ -130,7 +130,7 @@ public class DemoParts {
     }
 
     /** Waits until the brand's read model has the shipment, scans the first parts, and waits until they are received. */
-    private void receive(String gate, List<String[]> codes, DemoJourney.ChainWait done) {
+    private void receive(String gate, List<String[]> codes, DemoGoodsJourney.ChainWait done) {
         String last = codes.get(codes.size() - 1)[CODE];
         done.until(() -> traceService.readWay(last).stream()
                 .anyMatch(event -> event.act().equals("ship")));
@@ -151,24 +151,24 @@ public class DemoParts {
     }
 
     private List<String[]> bottled(
-            DemoJourney.Cast cast,
-            DemoDesign.Products products,
-            DemoJourney.InTheNameOf persons,
-            DemoJourney.ChainWait done) {
-        String ref = persons.as("brand-admin@demo", () -> journey.order(cast, products.magnum(), LET_IN, done));
+            DemoGoodsJourney.Cast cast,
+            DemoPartNumberSetup.Products products,
+            DemoGoodsJourney.InTheNameOf persons,
+            DemoGoodsJourney.ChainWait done) {
+        String ref = persons.as("brand-admin@demo", () -> demoGoodsJourney.order(cast, products.magnum(), LET_IN, done));
         persons.as("brand-admin@demo", () -> {
-            DemoJourney.move(
+            DemoGoodsJourney.move(
                     cast.brand(),
                     movementService.record(
-                            new ReleaseGoods(new GoodsSelection.Range(ref, 0, LET_IN - 1), Optional.of(REIMS))),
+                            new ReleaseGoodsCommand(new GoodsSelection.Range(ref, 0, LET_IN - 1), Optional.of(REIMS))),
                     done);
             return true;
         });
-        return exports.lines(ref, persons, done);
+        return demoCodeExport.lines(ref, persons, done);
     }
 
-    private void assemble(DemoJourney.Cast cast, String[] magnum, List<String> parts, DemoJourney.ChainWait done) {
+    private void assemble(DemoGoodsJourney.Cast cast, String[] magnum, List<String> parts, DemoGoodsJourney.ChainWait done) {
         AssemblyService.Scanned scanned = new AssemblyService.Scanned(magnum[CODE], parts, List.of());
-        DemoJourney.move(cast.brand(), assemblyService.assemble(scanned, true, Optional.of(REIMS)), done);
+        DemoGoodsJourney.move(cast.brand(), assemblyService.assemble(scanned, true, Optional.of(REIMS)), done);
     }
 }

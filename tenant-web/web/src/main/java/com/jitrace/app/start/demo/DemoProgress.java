@@ -17,7 +17,7 @@ final class DemoProgress {
     private final Path file;
 
     /** Replaces what an earlier start has written. */
-    DemoProgress(DemoPlace place) {
+    DemoProgress(DemoFileLocation place) {
         this.file = place.file().resolveSibling("tmp").resolve("demo-progress.txt");
         write("", StandardOpenOption.TRUNCATE_EXISTING);
     }

@@ -21,7 +21,7 @@ public class DemoServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
     @Inject
-    private transient DemoPlace place;
+    private transient DemoFileLocation place;
 
     @Inject
     private transient Templates templates;

@@ -3,7 +3,7 @@ package com.jitrace.app.start.demo;
 import com.jitrace.app.goods.arrival.DeliveryConfirmationService;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
-import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.governance.tier.AuthorisationPreset;
 import com.jitrace.app.governance.tier.PartnerAdmissionService;
@@ -41,13 +41,13 @@ class DemoSilentPartner {
     }
 
     /** Call it as the brand's administrator. */
-    void supply(OrganisationId brand, String ref, DemoJourney.ChainWait done) {
+    void supply(OrganisationId brand, String ref, DemoGoodsJourney.ChainWait done) {
         String party = partner(brand, NAME, "ES", done);
         deliver(
                 brand,
                 party,
                 ref,
-                new ShipGoods(
+                new ShipGoodsCommand(
                                 new GoodsSelection.Range(ref, FIRST_ITEM, FIRST_ITEM + ITEMS - 1),
                                 party,
                                 Optional.empty())
@@ -56,7 +56,7 @@ class DemoSilentPartner {
     }
 
     /** The party of such a distributor, which is admitted unless it is there. */
-    String partner(OrganisationId brand, String name, String places, DemoJourney.ChainWait done) {
+    String partner(OrganisationId brand, String name, String places, DemoGoodsJourney.ChainWait done) {
         return partnerLookup.all(brand).stream()
                 .filter(known -> known.name().equals(name))
                 .map(PartnerEntry::party)
@@ -65,12 +65,12 @@ class DemoSilentPartner {
     }
 
     /** Ships goods of this batch, and confirms their delivery. */
-    void deliver(OrganisationId brand, String party, String ref, ShipGoods shipment, DemoJourney.ChainWait done) {
-        DemoJourney.move(brand, movementService.record(shipment), done);
+    void deliver(OrganisationId brand, String party, String ref, ShipGoodsCommand shipment, DemoGoodsJourney.ChainWait done) {
+        DemoGoodsJourney.move(brand, movementService.record(shipment), done);
         done.until(() -> deliveryConfirmationService.confirm(party, ref).orElse(0L) > 0);
     }
 
-    private String admit(OrganisationId brand, String name, String places, DemoJourney.ChainWait done) {
+    private String admit(OrganisationId brand, String name, String places, DemoGoodsJourney.ChainWait done) {
         PartnerAdmissionService.Outcome outcome = partnerAdmissionService.admit(
                 "",
                 new PartnerForm(

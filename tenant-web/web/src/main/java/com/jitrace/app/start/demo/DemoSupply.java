@@ -1,7 +1,7 @@
 package com.jitrace.app.start.demo;
 
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -46,7 +46,7 @@ public class DemoSupply {
      * @param measured the measured value of each piece; empty when the part number has no characteristics
      * @return the columns of their codes: item, gtin, code, link
      */
-    List<String[]> deliver(Way way, String product, List<String> measured, int pieces, DemoJourney.ChainWait done) {
+    List<String[]> deliver(Way way, String product, List<String> measured, int pieces, DemoGoodsJourney.ChainWait done) {
         if (!(codeDrawService.draw(way.supplierParty(), product, pieces) instanceof CodeDrawService.Drawn drawn)) {
             throw new IllegalStateException("the demo's supplier may not draw codes of " + product);
         }
@@ -61,14 +61,14 @@ public class DemoSupply {
             register(way, codes.get(i)[CODE_COLUMN], i, measured, done);
         }
         GoodsSelection.Range all = new GoodsSelection.Range(drawn.ref(), 0, pieces - 1);
-        DemoJourney.move(
+        DemoGoodsJourney.move(
                 way.supplier(),
-                movementService.record(new ShipGoods(all, way.brandParty(), Optional.of(HAMBURG))),
+                movementService.record(new ShipGoodsCommand(all, way.brandParty(), Optional.of(HAMBURG))),
                 done);
         return codes;
     }
 
-    private void register(Way way, String code, int number, List<String> measured, DemoJourney.ChainWait done) {
+    private void register(Way way, String code, int number, List<String> measured, DemoGoodsJourney.ChainWait done) {
         MeasuredValues values = new MeasuredValues(
                 measured.isEmpty()
                         ? Map.of()

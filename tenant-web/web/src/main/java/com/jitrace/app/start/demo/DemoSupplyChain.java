@@ -15,7 +15,7 @@ class DemoSupplyChain {
     private final DemoAccounts accounts;
     private final DemoMakers makers;
     private final DemoTierGoods goods;
-    private final DemoExport exports;
+    private final DemoCodeExport demoCodeExport;
 
     @Inject
     DemoSupplyChain(
@@ -23,16 +23,16 @@ class DemoSupplyChain {
             DemoAccounts accounts,
             DemoMakers makers,
             DemoTierGoods goods,
-            DemoExport exports) {
+            DemoCodeExport demoCodeExport) {
         this.admission = admission;
         this.accounts = accounts;
         this.makers = makers;
         this.goods = goods;
-        this.exports = exports;
+        this.demoCodeExport = demoCodeExport;
     }
 
     /** @param trade like "Cells"; it names the brand, its domain and its administrators */
-    DemoTier open(DemoFile demo, String trade, String prefix, String productName, DemoJourney.ChainWait done) {
+    DemoTier open(DemoFile demo, String trade, String prefix, String productName, DemoGoodsJourney.ChainWait done) {
         String word = trade.toLowerCase(Locale.ROOT);
         Organisation brand = admission.admitBrand("Example " + trade, word + ".example", prefix, done);
         String admin = word + "-admin";
@@ -41,6 +41,6 @@ class DemoSupplyChain {
         String login = admin + "@demo";
         Product product = accounts.as(login, () -> makers.product(brand, 1, productName, done));
         String ref = accounts.as(login, () -> goods.release(brand.id(), product, done));
-        return new DemoTier(brand, login, product, exports.lines(admin, ref, accounts::as, done));
+        return new DemoTier(brand, login, product, demoCodeExport.lines(admin, ref, accounts::as, done));
     }
 }

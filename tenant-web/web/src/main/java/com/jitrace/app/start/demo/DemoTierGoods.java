@@ -3,10 +3,10 @@ package com.jitrace.app.start.demo;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.ReceiveGoods;
-import com.jitrace.app.goods.movement.command.ReleaseGoods;
-import com.jitrace.app.goods.movement.command.SellGoods;
-import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.command.ReceiveGoodsCommand;
+import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
@@ -53,16 +53,16 @@ class DemoTierGoods {
     }
 
     /** Returns their batch. */
-    String release(OrganisationId brand, Product product, DemoJourney.ChainWait done) {
-        String ref = DemoJourney.order(codeOrderService, brand, product.id(), ITEMS, done);
-        DemoJourney.move(
+    String release(OrganisationId brand, Product product, DemoGoodsJourney.ChainWait done) {
+        String ref = DemoGoodsJourney.order(codeOrderService, brand, product.id(), ITEMS, done);
+        DemoGoodsJourney.move(
                 brand,
                 movementService.record(
-                        new ReleaseGoods(new GoodsSelection.Range(ref, 0, 1), lot(product, 1), Optional.of(WORKS))),
+                        new ReleaseGoodsCommand(new GoodsSelection.Range(ref, 0, 1), lot(product, 1), Optional.of(WORKS))),
                 done);
-        DemoJourney.move(
+        DemoGoodsJourney.move(
                 brand,
-                movementService.record(new ReleaseGoods(
+                movementService.record(new ReleaseGoodsCommand(
                         new GoodsSelection.Range(ref, 2, ITEMS - 1), lot(product, 2), Optional.of(WORKS))),
                 done);
         return ref;
@@ -70,32 +70,32 @@ class DemoTierGoods {
 
     RecordingResult supply(List<String> codes, String customerParty) {
         return movementService.record(
-                new ShipGoods(new GoodsSelection.Codes(codes.subList(0, SUPPLIED)), customerParty, Optional.of(WORKS)));
+                new ShipGoodsCommand(new GoodsSelection.Codes(codes.subList(0, SUPPLIED)), customerParty, Optional.of(WORKS)));
     }
 
     boolean hasShipped() {
         return supplyListService.list(0).getFirst().shipment().stage() == SupplyShipment.SupplyStage.SHIPPED;
     }
 
-    void receive(OrganisationId brand, List<String> parts, DemoJourney.ChainWait done) {
-        ReceiveGoods receipt =
-                new ReceiveGoods(new GoodsSelection.Codes(parts.subList(0, SUPPLIED)), Optional.of(WORKS));
+    void receive(OrganisationId brand, List<String> parts, DemoGoodsJourney.ChainWait done) {
+        ReceiveGoodsCommand receipt =
+                new ReceiveGoodsCommand(new GoodsSelection.Codes(parts.subList(0, SUPPLIED)), Optional.of(WORKS));
 
-        DemoJourney.move(brand, movementService.record(receipt), done);
+        DemoGoodsJourney.move(brand, movementService.record(receipt), done);
     }
 
-    void buildIn(OrganisationId brand, List<String> parts, List<String> items, DemoJourney.ChainWait done) {
+    void buildIn(OrganisationId brand, List<String> parts, List<String> items, DemoGoodsJourney.ChainWait done) {
         IntStream.range(0, parts.size())
                 .mapToObj(at -> assemblyService.assemble(
                         new AssemblyService.Scanned(items.get(at), List.of(parts.get(at)), List.of()),
                         true,
                         Optional.of(WORKS)))
                 .toList()
-                .forEach(recorded -> DemoJourney.move(brand, recorded, done));
+                .forEach(recorded -> DemoGoodsJourney.move(brand, recorded, done));
     }
 
     RecordingResult sell(List<String> codes) {
-        return movementService.record(new SellGoods(new GoodsSelection.Codes(codes), WORKS));
+        return movementService.record(new SellGoodsCommand(new GoodsSelection.Codes(codes), WORKS));
     }
 
     QualityNoticeService.Given reportFirstLot(Product product) {

@@ -35,7 +35,7 @@ class DemoTiers {
         return demo.parts.stream().filter(part -> part.state().equals(AFFECTED)).findFirst();
     }
 
-    void make(DemoFile demo, DemoJourney.ChainWait done) {
+    void make(DemoFile demo, DemoGoodsJourney.ChainWait done) {
         DemoTier cells = chain.open(demo, "Cells", "9527311", "Cell module M10", done);
         DemoTier batteries = chain.open(demo, "Batteries", "9527312", "Battery 500 Wh", done);
         DemoTier bikes = chain.open(demo, "Bikes", "9527313", "City e-bike C1", done);
@@ -43,7 +43,7 @@ class DemoTiers {
         List<String> battery = batteries.codes();
         deliveries.supply(cells, batteries, cells.codes().subList(0, DemoTierGoods.SUPPLIED), done);
         deliveries.supply(batteries, bikes, List.of(battery.get(0), battery.get(2), battery.get(3)), done);
-        DemoJourney.move(
+        DemoGoodsJourney.move(
                 bikes.brand().id(),
                 accounts.as(bikes.login(), () -> goods.sell(bikes.codes().subList(0, 3))),
                 done);

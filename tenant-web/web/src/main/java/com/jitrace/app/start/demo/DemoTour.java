@@ -24,9 +24,9 @@ public final class DemoTour {
     public record Sample(String state, String page, String picture) {}
 
     private final DemoFile demo;
-    private final DemoPlace place;
+    private final DemoFileLocation place;
 
-    DemoTour(DemoPlace place) {
+    DemoTour(DemoFileLocation place) {
         this.demo = new DemoFile(place.file(), "");
         this.place = place;
     }

@@ -2,8 +2,8 @@ package com.jitrace.app.start.demo;
 
 import com.jitrace.app.consumer.service.PartReplacementService;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.ReceiveGoods;
-import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.command.ReceiveGoodsCommand;
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
@@ -43,15 +43,15 @@ class DemoWorkshop {
         this.partReplacementService = partReplacementService;
     }
 
-    void swap(DemoFile demo, OrganisationId brand, String brandLogin, Swap swap, DemoJourney.ChainWait done) {
+    void swap(DemoFile demo, OrganisationId brand, String brandLogin, Swap swap, DemoGoodsJourney.ChainWait done) {
         OrganisationId workshop = admission.registerPartner("Example Bike Workshop");
         String party = admission.admit(brandLogin, brand, workshop, AuthorisationPreset.WORKSHOP, done);
         accounts.open(demo, workshop, "workshop", Set.of(Role.DISTRIBUTOR));
         GoodsSelection spare = new GoodsSelection.Codes(List.of(swap.newBattery()));
-        DemoJourney.move(
-                brand, accounts.as(brandLogin, () -> movementService.record(new ShipGoods(spare, party, PLACE))), done);
+        DemoGoodsJourney.move(
+                brand, accounts.as(brandLogin, () -> movementService.record(new ShipGoodsCommand(spare, party, PLACE))), done);
         // each step is refused until the one before it is in the other organisation's read model
-        done.until(() -> accounts.as(LOGIN, () -> movementService.record(new ReceiveGoods(spare, PLACE)))
+        done.until(() -> accounts.as(LOGIN, () -> movementService.record(new ReceiveGoodsCommand(spare, PLACE)))
                 instanceof RecordingResult.Waiting);
         done.until(() -> {
             if (accounts.as(

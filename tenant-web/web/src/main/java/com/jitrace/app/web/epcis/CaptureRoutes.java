@@ -7,10 +7,10 @@ import com.jitrace.app.exchange.epcis.capture.OpenEventService;
 import com.jitrace.app.exchange.epcis.format.EpcisDocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisException;
 import com.jitrace.app.exchange.epcis.format.EpcisSyntax;
-import com.jitrace.app.exchange.epcis.format.EventFault;
+import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import com.jitrace.app.exchange.epcis.query.EpcisQueryService;
 import com.jitrace.app.json.JsonFactory;
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.limit.MemoryWorkSlots;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
@@ -30,7 +30,7 @@ public class CaptureRoutes {
     private static final String BEHAVIOUR = "GS1-Capture-Error-Behaviour";
     private static final Duration WAIT_MAX = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(40);
-    private static final WorkSlots WAITERS = new WorkSlots("single EPCIS events", 32, 1_000);
+    private static final MemoryWorkSlots WAITERS = new MemoryWorkSlots("single EPCIS events", 32, 1_000);
 
     private final EpcisCaptureService epcisCaptureService;
     private final EpcisQueryService epcisQueryService;
@@ -57,7 +57,7 @@ public class CaptureRoutes {
         routes.add("POST", "capture/*/sales", call -> handle(call, openEventService::runAsSales));
         routes.add("POST", "capture/*/dismissals", call -> handle(call, openEventService::dismiss));
         routes.add("POST", "events", call -> {
-            try (WorkSlots.Slot slot = WAITERS.take()) {
+            try (MemoryWorkSlots.Slot slot = WAITERS.take()) {
                 captureOne(call);
             }
         });
@@ -96,7 +96,7 @@ public class CaptureRoutes {
         EpcisCapture capture = awaited(started.capture());
         call.response().setHeader("Link", "<" + EpcisCall.ROOT + "/capture/" + capture.id() + ">; rel=\"monitor\"");
         if (!capture.success()) {
-            EventFault first = capture.errors().getFirst();
+            EpcisEventFault first = capture.errors().getFirst();
             throw new EpcisException(EpcisCall.kind(first), first.detail(), capture.errors());
         }
         if (capture.running()) {
@@ -161,7 +161,7 @@ public class CaptureRoutes {
                 .build();
     }
 
-    private static JsonObjectBuilder json(EventFault remark) {
+    private static JsonObjectBuilder json(EpcisEventFault remark) {
         return JsonFactory.object()
                 .add("event", remark.event())
                 .add("code", remark.code())

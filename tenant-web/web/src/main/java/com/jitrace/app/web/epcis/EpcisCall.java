@@ -5,7 +5,7 @@ import com.jitrace.app.exchange.epcis.format.EpcisDocument;
 import com.jitrace.app.exchange.epcis.format.EpcisDocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisException;
 import com.jitrace.app.exchange.epcis.format.EpcisSyntax;
-import com.jitrace.app.exchange.epcis.format.EventFault;
+import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import com.jitrace.app.exchange.epcis.format.ExtensionNamespaces;
 import com.jitrace.app.exchange.epcis.query.EpcisQueryService;
 import com.jitrace.app.exchange.epcis.query.EventPage;
@@ -194,11 +194,11 @@ record EpcisCall(HttpServletRequest request, HttpServletResponse response, long 
                         .toString());
     }
 
-    static EpcisException.Kind kind(EventFault error) {
+    static EpcisException.Kind kind(EpcisEventFault error) {
         return error.code().equals(EpcisCapture.ID_TAKEN) ? EpcisException.Kind.EXISTS : EpcisException.Kind.INVALID;
     }
 
-    static JsonArrayBuilder errors(List<EventFault> faults) {
+    static JsonArrayBuilder errors(List<EpcisEventFault> faults) {
         return JsonFactory.array(faults.stream()
                 .map(one -> problem(kind(one), one.detail())
                         .add("event", one.event())

@@ -5,7 +5,7 @@ import com.jitrace.app.exchange.epcis.format.EpcisException;
 import com.jitrace.app.exchange.epcis.query.EpcisNamedQueryService;
 import com.jitrace.app.exchange.epcis.query.EpcisQueryService;
 import com.jitrace.app.exchange.epcis.query.EventPage;
-import com.jitrace.app.exchange.epcis.query.EventQuery;
+import com.jitrace.app.exchange.epcis.query.EpcisEventQuery;
 import com.jitrace.app.exchange.epcis.store.EpcisIndexedField;
 import com.jitrace.app.exchange.epcis.subscription.EpcisSubscriptionService;
 import com.jitrace.app.json.JsonFactory;
@@ -92,7 +92,7 @@ public class QueryRoutes {
                 call -> events(
                         call,
                         call.segment(1),
-                        EventQuery.parameters(
+                        EpcisEventQuery.parameters(
                                 epcisNamedQueryService.named(call.segment(1)).definition())));
         routes.add("GET", "queries/*/subscriptions", call -> call.list(epcisSubscriptionService.all(call.segment(1))));
         routes.add("POST", "queries/*/subscriptions", this::subscribe);

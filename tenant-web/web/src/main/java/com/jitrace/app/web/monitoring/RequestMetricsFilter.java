@@ -17,13 +17,13 @@ import java.util.random.RandomGenerator;
 public class RequestMetricsFilter implements Filter {
     private static final String RETRY_AFTER_SECONDS = "5";
 
-    private final RequestTimes times;
+    private final RequestDurationMetrics requestDurationMetrics;
     private final RequestsInFlight inFlight;
     private final RandomGenerator random;
 
     @Inject
-    RequestMetricsFilter(RequestTimes times, RequestsInFlight inFlight, RandomGenerator random) {
-        this.times = times;
+    RequestMetricsFilter(RequestDurationMetrics requestDurationMetrics, RequestsInFlight inFlight, RandomGenerator random) {
+        this.requestDurationMetrics = requestDurationMetrics;
         this.inFlight = inFlight;
         this.random = random;
     }
@@ -47,7 +47,7 @@ public class RequestMetricsFilter implements Filter {
             chain.doFilter(request, response);
         } finally {
             inFlight.leave();
-            times.add(((HttpServletRequest) request).getRequestURI(), answer.getStatus(), System.nanoTime() - begun);
+            requestDurationMetrics.add(((HttpServletRequest) request).getRequestURI(), answer.getStatus(), System.nanoTime() - begun);
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.Set;
  * The limit for a request's body in bytes, depending on its page or its {@link BodyLimit}. A larger Content-Length is refused unread; a body without one is cut off by {@link
  * LimitedBodyStream}.
  */
-final class BodyRule implements Rule {
+final class BodyRule implements RequestRule {
     static final long FORM_BYTES_MAX = 1L << 20;
     static final long UPLOAD_BYTES_MAX = 10L << 20;
     static final long MEDIA_BYTES_MAX = 50L << 20;
@@ -36,7 +36,7 @@ final class BodyRule implements Rule {
     }
 
     @Override
-    public Optional<HttpRefusal> refuse(RequestFacts asked) {
+    public Optional<HttpRefusal> refuse(RequestRuleInput asked) {
         long limit = limit(asked);
         if (asked.contentLength() > limit) {
             return Optional.of(tooLarge(limit));
@@ -55,11 +55,11 @@ final class BodyRule implements Rule {
                 Map.of("Connection", "close"));
     }
 
-    long limit(RequestFacts asked) {
+    long limit(RequestRuleInput asked) {
         return asked.among(operations).map(RestOperation::bodyBytesMax).orElseGet(() -> ofPage(asked));
     }
 
-    private static long ofPage(RequestFacts asked) {
+    private static long ofPage(RequestRuleInput asked) {
         String path = asked.path();
         if (EpcisPaths.contains(path)) {
             return EpcisPaths.bodyBytesMax(path);

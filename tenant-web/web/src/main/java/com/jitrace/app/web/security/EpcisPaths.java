@@ -15,7 +15,7 @@ final class EpcisPaths {
     }
 
     /** Events list codes, so the key of a till or of a report reads none. */
-    static ApiKeyScope scope(RequestFacts asked) {
+    static ApiKeyScope scope(RequestRuleInput asked) {
         boolean captures =
                 CAPTURE.matcher(asked.path()).matches() || (asked.path().equals("/epcis/events") && !asked.reads());
         return captures ? ApiKeyScope.CAPTURE : ApiKeyScope.EXCHANGE;

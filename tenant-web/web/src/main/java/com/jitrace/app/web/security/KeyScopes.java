@@ -1,14 +1,14 @@
 package com.jitrace.app.web.security;
 
 import com.jitrace.app.organisation.account.ApiKeyScope;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import com.jitrace.app.web.security.operation.RestOperation;
 import com.jitrace.app.web.security.operation.RestOperations;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Checks whether an API key's scopes allow a request; see {@link NeedsScope}. Roles are checked separately. */
+/** Checks whether an API key's scopes allow a request; see {@link RequiredApiScope}. Roles are checked separately. */
 final class KeyScopes {
     private final RestOperations operations;
 
@@ -17,7 +17,7 @@ final class KeyScopes {
     }
 
     /** @param presented the scopes of the key in the request, or null when there is none */
-    Optional<HttpRefusal> refuse(RequestFacts asked, @Nullable Object presented) {
+    Optional<HttpRefusal> refuse(RequestRuleInput asked, @Nullable Object presented) {
         if (!(presented instanceof Set<?> scopes)) {
             return Optional.empty();
         }
@@ -26,7 +26,7 @@ final class KeyScopes {
                 : refused("An API key is for programs: use it under /api/.");
     }
 
-    ApiKeyScope needed(RequestFacts asked) {
+    ApiKeyScope needed(RequestRuleInput asked) {
         if (EpcisPaths.contains(asked.path())) {
             return EpcisPaths.scope(asked);
         }

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.security;
 
 import com.jitrace.app.limit.ReadMemoryBudget;
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.limit.MemoryWorkSlots;
 
 /**
  * Slots for requests that bring a photo or a table. Such a body is in memory while it waits for the slot of its work, so the number of bodies needs
@@ -13,25 +13,25 @@ final class LargeBodySlots {
     private static final long HEAP_BYTES_PER_VISITOR = 128L << 20;
     private static final long WAIT_MILLIS_MAX = 10_000;
 
-    private final WorkSlots ofCallers;
-    private final WorkSlots ofVisitors;
+    private final MemoryWorkSlots ofCallers;
+    private final MemoryWorkSlots ofVisitors;
 
     LargeBodySlots(long heapBytes) {
         long spare = Math.max(1, heapBytes - ReadMemoryBudget.SERVER_BYTES);
-        ofCallers = new WorkSlots("large requests", (int) Math.ceilDiv(spare, HEAP_BYTES_PER_CALLER), WAIT_MILLIS_MAX);
-        ofVisitors = new WorkSlots(
+        ofCallers = new MemoryWorkSlots("large requests", (int) Math.ceilDiv(spare, HEAP_BYTES_PER_CALLER), WAIT_MILLIS_MAX);
+        ofVisitors = new MemoryWorkSlots(
                 "large requests of visitors", (int) Math.ceilDiv(spare, HEAP_BYTES_PER_VISITOR), WAIT_MILLIS_MAX);
     }
 
     /** Waits for a slot if the request needs one; throws {@link com.jitrace.app.limit.NoFreeSlotException}. */
-    WorkSlots.Slot admit(RequestFacts asked, long bodyBytesMax, boolean signedIn) {
+    MemoryWorkSlots.Slot admit(RequestRuleInput asked, long bodyBytesMax, boolean signedIn) {
         if (!isLarge(asked, bodyBytesMax)) {
             return () -> {};
         }
         return signedIn ? ofCallers.take() : ofVisitors.take();
     }
 
-    private static boolean isLarge(RequestFacts asked, long limit) {
+    private static boolean isLarge(RequestRuleInput asked, long limit) {
         // documents and videos go to a file while they come
         if (asked.reads() || limit == BodyRule.MEDIA_BYTES_MAX) {
             return false;

@@ -7,14 +7,14 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** The methods that each path accepts; others are answered with 405 and an Allow header. */
-final class MethodRule implements Rule {
+final class MethodRule implements RequestRule {
     private static final Set<String> READ = Set.of("GET", "HEAD");
     private static final Set<String> RESOLVER = Set.of("GET", "HEAD", "OPTIONS");
     private static final Set<String> READ_AND_POST = Set.of("GET", "HEAD", "POST");
     private static final Set<String> PROGRAM = Set.of("GET", "HEAD", "OPTIONS", "POST", "PUT", "PATCH", "DELETE");
 
     @Override
-    public Optional<HttpRefusal> refuse(RequestFacts asked) {
+    public Optional<HttpRefusal> refuse(RequestRuleInput asked) {
         Set<String> allowed = allowed(asked.path());
         return allowed.contains(asked.method())
                 ? Optional.empty()

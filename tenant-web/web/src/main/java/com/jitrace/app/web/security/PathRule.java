@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Refuses ambiguous paths, and answers 404 for pages that are only included in others. */
-final class PathRule implements Rule {
+final class PathRule implements RequestRule {
     private static final List<String> AMBIGUOUS = List.of(";", "\\", "%5c", "%00", "%0a", "%0d", "//", "/../", "/./");
     private static final String SLASH = "%2f";
 
@@ -14,7 +14,7 @@ final class PathRule implements Rule {
             List.of("/01/", "/c/", "/report/", "/voucher/", "/passport/", "/api/v1/items/", "/api/v1/dpps", "/epcis/");
 
     @Override
-    public Optional<HttpRefusal> refuse(RequestFacts asked) {
+    public Optional<HttpRefusal> refuse(RequestRuleInput asked) {
         String raw = asked.rawPath().toLowerCase(Locale.ROOT);
         if (AMBIGUOUS.stream().anyMatch(raw::contains) || (raw.contains(SLASH) && !mayHoldSlash(raw))) {
             return Optional.of(HttpRefusal.of(

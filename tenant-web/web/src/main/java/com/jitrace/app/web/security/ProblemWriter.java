@@ -46,9 +46,9 @@ public final class ProblemWriter {
     }
 
     static boolean wantsPage(HttpServletRequest request) {
-        String path = RequestFacts.from(request).path();
+        String path = RequestRuleInput.from(request).path();
         String accept = Optional.ofNullable(request.getHeader("Accept")).orElse("");
-        return !RequestFacts.isForProgram(path) && accept.contains("text/html");
+        return !RequestRuleInput.isForProgram(path) && accept.contains("text/html");
     }
 
     static String page(HttpServletRequest request, HttpRefusal refusal) {
@@ -84,7 +84,7 @@ public final class ProblemWriter {
         Optional<String> chosen = Optional.ofNullable(request.getParameter("lang"));
         Optional<String> accepted = Optional.ofNullable(request.getHeader("Accept-Language"));
         return Languages.isForConsumers(key + ".title")
-                        && !SecurityHeaders.isConsole(RequestFacts.from(request).path())
+                        && !SecurityHeaders.isConsole(RequestRuleInput.from(request).path())
                 ? Texts.forConsumer(chosen, accepted)
                 : Texts.in(Language.choose(chosen, accepted));
     }

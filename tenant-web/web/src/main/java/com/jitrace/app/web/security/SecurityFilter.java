@@ -1,6 +1,6 @@
 package com.jitrace.app.web.security;
 
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -70,7 +70,7 @@ public class SecurityFilter implements Filter {
     private final GeolocationSources regions;
     private final UnlistedProxyWarning unlistedProxy;
     private final HostRule hosts;
-    private final List<Rule> rules;
+    private final List<RequestRule> rules;
     private final BodyRule bodies;
     private final KeyScopes keyScopes;
     private final SecurityHeaders answerHeaders;
@@ -136,7 +136,7 @@ public class SecurityFilter implements Filter {
         ClientAddress.find(request, proxies);
         regions.attach(request, proxies);
         unlistedProxy.examine(request);
-        RequestFacts asked = RequestFacts.from(request);
+        RequestRuleInput asked = RequestRuleInput.from(request);
         HeaderGuardResponse response = new HeaderGuardResponse(
                 (HttpServletResponse) rawResponse, asked.path(), answerHeaders.forPath(asked.path(), nonce(request)));
         if (request.getDispatcherType() != DispatcherType.REQUEST) {
@@ -160,8 +160,8 @@ public class SecurityFilter implements Filter {
         }
         long bodyBytesMax = bodies.limit(asked);
         HttpServletRequest limited = new LimitedRequest(request, bodyBytesMax);
-        try (WorkSlots.Slot slot = largeBodies.admit(asked, bodyBytesMax, request.getUserPrincipal() != null);
-                WorkSlots.Slot ofSignIn = signIns.admit(asked, limited);
+        try (MemoryWorkSlots.Slot slot = largeBodies.admit(asked, bodyBytesMax, request.getUserPrincipal() != null);
+                MemoryWorkSlots.Slot ofSignIn = signIns.admit(asked, limited);
                 RequestOrigin.Visit visit = SessionTrust.of(request)
                         .caller(ClientAddress.of(request), Objects.toString(request.getAttribute(KEY_LINE), ""))
                         .enter()) {
@@ -182,7 +182,7 @@ public class SecurityFilter implements Filter {
         return nonce;
     }
 
-    private Optional<HttpRefusal> refusal(HttpServletRequest request, RequestFacts asked) {
+    private Optional<HttpRefusal> refusal(HttpServletRequest request, RequestRuleInput asked) {
         return hosts.refuse(asked)
                 .filter(foreign -> request.getAttribute(BRAND_DOMAIN) == null)
                 .or(() -> rules.stream()
@@ -191,7 +191,7 @@ public class SecurityFilter implements Filter {
                 .or(() -> Optional.ofNullable((HttpRefusal) request.getAttribute(REFUSED)));
     }
 
-    private static Optional<HttpRefusal> stranger(HttpServletRequest request, RequestFacts asked) {
+    private static Optional<HttpRefusal> stranger(HttpServletRequest request, RequestRuleInput asked) {
         if (request.getAttribute(CALLER_UNKNOWN) instanceof RuntimeException failed) {
             return Optional.of(ExceptionResponses.explain(failed, false));
         }
@@ -210,7 +210,7 @@ public class SecurityFilter implements Filter {
     }
 
     /** Expires a session cookie that came without its secret. The session itself is not ended, because it may belong to another user. */
-    private void refuseHandle(HttpServletRequest request, HttpServletResponse response, RequestFacts asked)
+    private void refuseHandle(HttpServletRequest request, HttpServletResponse response, RequestRuleInput asked)
             throws IOException {
         sessions.forget(response);
         response.addHeader("Set-Cookie", "jitrace-handle=; Path=/; Max-Age=0; HttpOnly; SameSite=Lax");
@@ -226,7 +226,7 @@ public class SecurityFilter implements Filter {
         return path.startsWith("/console/") && !path.equals("/console/") && !PageAccess.OPEN.contains(path);
     }
 
-    private boolean turnedAway(HttpServletRequest request, HttpServletResponse response, RequestFacts asked)
+    private boolean turnedAway(HttpServletRequest request, HttpServletResponse response, RequestRuleInput asked)
             throws IOException {
         Optional<SignedInUser> who = currentUser.who();
         String moved = PageAccess.MOVED.get(asked.path());
@@ -244,7 +244,7 @@ public class SecurityFilter implements Filter {
         return true;
     }
 
-    private static void askToSignIn(HttpServletRequest request, HttpServletResponse response, RequestFacts asked)
+    private static void askToSignIn(HttpServletRequest request, HttpServletResponse response, RequestRuleInput asked)
             throws IOException {
         boolean ajax = "partial/ajax".equals(request.getHeader("Faces-Request"));
         if (ajax) {

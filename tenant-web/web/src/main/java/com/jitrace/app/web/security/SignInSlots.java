@@ -1,6 +1,6 @@
 package com.jitrace.app.web.security;
 
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.limit.MemoryWorkSlots;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
@@ -10,11 +10,11 @@ import jakarta.servlet.http.HttpServletRequest;
 final class SignInSlots {
     private static final long WAIT_MILLIS_MAX = 30_000;
 
-    private final WorkSlots slots =
-            new WorkSlots("sign-ins", Runtime.getRuntime().availableProcessors(), WAIT_MILLIS_MAX);
+    private final MemoryWorkSlots slots =
+            new MemoryWorkSlots("sign-ins", Runtime.getRuntime().availableProcessors(), WAIT_MILLIS_MAX);
 
     /** Waits for a slot if the request needs one; throws {@link com.jitrace.app.limit.NoFreeSlotException}. */
-    WorkSlots.Slot admit(RequestFacts asked, HttpServletRequest request) {
+    MemoryWorkSlots.Slot admit(RequestRuleInput asked, HttpServletRequest request) {
         // asking for the fields reads the whole form first, so a slow sender holds no slot
         boolean signsIn = !asked.reads()
                 && asked.path().equals("/console/signin.xhtml")

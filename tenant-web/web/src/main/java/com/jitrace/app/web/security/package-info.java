@@ -26,7 +26,7 @@
  *       {@code TransportsIT}, {@code CodeExportsIT}
  *   <tr><td>only its opener or the brand can weaken a transport's watch <td>{@code TransportsIT}
  *   <tr><td>one network cannot accuse a partner, warn other consumers or fill an inbox <td>{@code OneSourceIT},
- *       {@code SourceContributionsTest}
+ *       {@code SourceNetworkCheckCountsTest}
  *   <tr><td>a request cannot be approved by an account that the requester has just created, if somebody else could
  *       approve it <td>{@code LinksOfPeopleTest}
  *   <tr><td>a request cannot be approved by an account that the requester has just reset <td>{@code LinksOfPeopleTest}

@@ -27,25 +27,25 @@ public class Templates {
     private final PanelRenderer panels = new PanelRenderer();
     private final PublicChainFacts chain;
     private final LegalLinks legal;
-    private final PageRules rules;
+    private final PageLegalRequirements pageLegalRequirements;
     private final ReadInterface reads;
 
     @Inject
-    Templates(StaticFiles files, PublicChainFacts chain, LegalLinks legal, PageRules rules, ReadInterface reads) {
+    Templates(StaticFiles files, PublicChainFacts chain, LegalLinks legal, PageLegalRequirements pageLegalRequirements, ReadInterface reads) {
         this.reads = reads;
-        this.rules = rules;
+        this.pageLegalRequirements = pageLegalRequirements;
         this.legal = legal;
         this.files = files;
         this.chain = chain;
     }
 
-    /** @param values the template's parameters; it may also declare {@link PageParts} as {@code parts} and {@link LegalLinks} as {@code legal} */
+    /** @param values the template's parameters; it may also declare {@link TemplateContext} as {@code parts} and {@link LegalLinks} as {@code legal} */
     public void answer(
             String template, Map<String, Object> values, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         Map<String, Object> parameters = new HashMap<>(values);
-        PageParts parts = new PageParts(
-                request, files, panel -> panels.html(panel, request, response), chain, rules, reads.isClosed());
+        TemplateContext parts = new TemplateContext(
+                request, files, panel -> panels.html(panel, request, response), chain, pageLegalRequirements, reads.isClosed());
         parameters.put("parts", parts);
         parameters.put("legal", legal);
         StringOutput html = new StringOutput(USUAL_PAGE_CHARACTERS);

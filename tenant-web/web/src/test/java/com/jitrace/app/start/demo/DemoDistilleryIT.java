@@ -60,7 +60,7 @@ class DemoDistilleryIT {
                         the(MovementService.class),
                         silent,
                         the(SiteService.class)),
-                new DemoExport(
+                new DemoCodeExport(
                         the(CodeExportService.class),
                         the(ApprovalService.class),
                         the(JobService.class),
@@ -88,7 +88,7 @@ class DemoDistilleryIT {
                 .map(alert -> alert.getString("strength") + " " + alert.getString("what"))
                 .containsExactly("STRONG 汕头示例商贸的40件商品在广东省深圳市被扫码。");
         assertThat(new DemoFile(file, "test").items).as("the wine brand's list").isEmpty();
-        assertThat(new DemoTour(new DemoPlace(file, true, true, false)).stories())
+        assertThat(new DemoTour(new DemoFileLocation(file, true, true, false)).stories())
                 .map(story -> story.id() + " " + story.page().replaceFirst(".*[?]", "") + " "
                         + story.door().orElseThrow().user())
                 .containsExactly("cities near=CN-4403 baijiu-admin@demo", "gifts near=CN-BJ baijiu-admin@demo");

@@ -2,7 +2,7 @@ package com.jitrace.app.start.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.extension.InstalledPacks;
+import com.jitrace.app.extension.InstalledPackRegistry;
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.extension.PackSettingsService;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
@@ -43,12 +43,12 @@ class DemoPacksIT {
                 the(PassportService.class),
                 APPLICATION.clock());
         return new DemoPacks(
-                the(InstalledPacks.class),
+                the(InstalledPackRegistry.class),
                 the(PackSettingsService.class),
                 new DemoAccounts(
                         the(AccountService.class), the(ApiKeyIssuer.class), the(CurrentUser.class), new SecureRandom()),
                 new DemoExampleItems(products, the(CodeOrderService.class), the(MovementService.class)),
-                new DemoExport(
+                new DemoCodeExport(
                         the(CodeExportService.class),
                         the(ApprovalService.class),
                         the(JobService.class),

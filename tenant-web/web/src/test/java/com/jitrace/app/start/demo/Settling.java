@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /** Lets the demo wait for the chain of the test application. */
-final class Settling implements DemoJourney.ChainWait {
+final class Settling implements DemoGoodsJourney.ChainWait {
     @Override
     public void untilFinal(OrganisationId organisation, long row) {
         until(() -> TestApplication.running()

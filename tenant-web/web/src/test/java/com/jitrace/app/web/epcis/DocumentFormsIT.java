@@ -4,9 +4,9 @@ import static com.jitrace.app.web.epcis.TestEpcis.APPLICATION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
-import com.jitrace.app.exchange.epcis.format.EventHash;
+import com.jitrace.app.exchange.epcis.format.EpcisEventHash;
 import com.jitrace.app.exchange.epcis.format.LimitedDocumentStream;
-import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
+import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.testing.TestApplication;
@@ -36,10 +36,10 @@ class DocumentFormsIT extends TabletTrade {
                 "action":"ADD","epcList":["https://a.example/gtin/09521234543213/ser/7"],"ilmd":{"cbvmda:lotNumber":"L7"}}""";
         String preHash =
                 "eventType=ObjectEventeventTime=2026-05-04T08:00:00.000ZeventTimeZoneOffset=+02:00epcListepc=https://%saction=ADDilmd{urn:epcglobal:cbv:mda%s}lotNumber=L7";
-        assertThat(EventHash.of(EpcisEvent.of(text)))
-                .isEqualTo(EventHash.sha256(preHash.formatted("id.gs1.org/01/09521234543213/21/7", ":")));
+        assertThat(EpcisEventHash.of(EpcisEvent.of(text)))
+                .isEqualTo(EpcisEventHash.sha256(preHash.formatted("id.gs1.org/01/09521234543213/21/7", ":")));
 
-        String earlier = EventHash.sha256(preHash.formatted("a.example/gtin/09521234543213/ser/7", ""));
+        String earlier = EpcisEventHash.sha256(preHash.formatted("a.example/gtin/09521234543213/ser/7", ""));
         APPLICATION
                 .the(Databases.class)
                 .inTransaction(
@@ -48,7 +48,7 @@ class DocumentFormsIT extends TabletTrade {
                                 .the(EpcisEventRepository.class)
                                 .append(
                                         List.of(new EpcisEventRepository.NewEvent(
-                                                new ValidatedEvent(text, EventHash.id(earlier), earlier, false), 0)),
+                                                new ValidatedEpcisEvent(text, EpcisEventHash.id(earlier), earlier, false), 0)),
                                         0));
         assertThat(MAKER.captured(text).getInt("repeated")).isOne();
     }

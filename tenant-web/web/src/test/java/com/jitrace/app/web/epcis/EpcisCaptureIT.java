@@ -14,7 +14,7 @@ import static com.jitrace.app.web.epcis.TestEpcis.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
-import com.jitrace.app.exchange.epcis.format.EventHash;
+import com.jitrace.app.exchange.epcis.format.EpcisEventHash;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -277,7 +277,7 @@ class EpcisCaptureIT {
         Hash commitment = Hash.over(
                 "jitrace/v1/open\n".getBytes(StandardCharsets.UTF_8),
                 HexFormat.of().parseHex(proof.getString("salt")),
-                ("{\"body\":\"" + EventHash.sha256(body) + "\",\"event\":\"" + proof.getString("hash") + "\"}")
+                ("{\"body\":\"" + EpcisEventHash.sha256(body) + "\",\"event\":\"" + proof.getString("hash") + "\"}")
                         .getBytes(StandardCharsets.UTF_8));
         Hash root = Hash.hex(JsonFactory.read(proof.getJsonObject("entry").getString("leaf"))
                 .getJsonObject("body")

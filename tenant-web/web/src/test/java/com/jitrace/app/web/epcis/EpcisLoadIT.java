@@ -12,7 +12,7 @@ import static com.jitrace.app.web.epcis.TestEpcis.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
-import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
+import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.testing.TestApplication;
@@ -120,6 +120,6 @@ class EpcisLoadIT {
                 .add("eventID", "urn:example:" + number)
                 .add("eventTime", FIRST.plusSeconds(number).toString())
                 .build();
-        return new EpcisEventRepository.NewEvent(ValidatedEvent.of(event.toString(), new EpcisEvent(event)), 0);
+        return new EpcisEventRepository.NewEvent(ValidatedEpcisEvent.of(event.toString(), new EpcisEvent(event)), 0);
     }
 }

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.exchange.epcis.format.EpcisDocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisSyntax;
-import com.jitrace.app.exchange.epcis.query.NewEventFinder;
+import com.jitrace.app.exchange.epcis.query.NewEpcisEventFinder;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -167,7 +167,7 @@ class EpcisQueriesIT {
             String export = new EpcisDocumentWriter(
                             syntax, false, APPLICATION.clock().millis())
                     .document(APPLICATION
-                            .the(NewEventFinder.class)
+                            .the(NewEpcisEventFinder.class)
                             .after(BRAND.organisation.id(), 0, Map.of())
                             .events());
             assertThat(MAKER.captured(export).getInt("repeated")).isEqualTo(all.size());

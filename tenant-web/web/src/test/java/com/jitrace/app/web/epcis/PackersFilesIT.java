@@ -12,7 +12,7 @@ import static com.jitrace.app.web.epcis.TestEpcis.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.exchange.epcis.format.Epc;
-import com.jitrace.app.exchange.epcis.format.EventHash;
+import com.jitrace.app.exchange.epcis.format.EpcisEventHash;
 import com.jitrace.app.goods.outcome.MovementBlockReason;
 import com.jitrace.app.insight.numbers.PageRefreshQueries;
 import com.jitrace.app.json.JsonFactory;
@@ -58,7 +58,7 @@ class PackersFilesIT extends TabletTrade {
                         Body.of("gtin", gtin).and("random", random).and("partnerSerials", 8))
                 .expect(200);
         List<String> serials = IntStream.range(0, 8)
-                .mapToObj(index -> random ? EventHash.sha256(order + index).substring(0, 16) : "100" + index)
+                .mapToObj(index -> random ? EpcisEventHash.sha256(order + index).substring(0, 16) : "100" + index)
                 .toList();
         String[] items = serials.stream().map(serial -> sgtin(gtin, 0, serial)).toArray(String[]::new);
         Map<Character, String> files = Map.of(

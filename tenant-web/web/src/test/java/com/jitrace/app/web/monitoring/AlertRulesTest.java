@@ -46,14 +46,14 @@ class AlertRulesTest {
                 APPLICATION.clock().instant().minusSeconds(90).toString());
         PrometheusRegistry registry = new PrometheusRegistry();
         List.of(
-                        new RequestTimes(),
+                        new RequestDurationMetrics(),
                         new RequestsInFlight(),
                         new DatabaseGauges(APPLICATION.the(DatabaseServers.class)),
                         new WorkGauges(APPLICATION.the(WorkRunner.class)),
                         new PackGauges(APPLICATION.the(PackRunner.class)),
                         new LicenceGauges(
                                 APPLICATION.the(ExpiringLicenceFinder.class), Runnable::run, APPLICATION.clock()),
-                        new PlatformGauges(
+                        new PlatformStateGauges(
                                 APPLICATION.the(ChainGateway.class),
                                 APPLICATION.the(Projector.class),
                                 APPLICATION.the(WorkRunner.class),

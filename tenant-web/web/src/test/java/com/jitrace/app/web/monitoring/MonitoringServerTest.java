@@ -2,7 +2,7 @@ package com.jitrace.app.web.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.limit.MemoryWorkSlots;
 import jakarta.enterprise.inject.Instance;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -23,10 +23,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class MonitoringServerTest {
-    private final RequestTimes times = new RequestTimes();
+    private final RequestDurationMetrics requestDurationMetrics = new RequestDurationMetrics();
     private volatile boolean broken;
     private final MonitoringServer monitoringServer = new MonitoringServer(
-            beans(List.of(times, new SlotGauges())), new HealthResponses(beans(List.of(this::disk))));
+            beans(List.of(requestDurationMetrics, new SlotGauges())), new HealthResponses(beans(List.of(this::disk))));
     private final HttpClient client = HttpClient.newHttpClient();
     private int port;
 
@@ -43,9 +43,9 @@ class MonitoringServerTest {
 
     @Test
     void aMonitorReadsMeasuresWithoutNamesOfPersonsOrItems() throws Exception {
-        times.add("/01/09506000134352/21/7F3KQ12345", 200, 30_000_000);
-        times.add("/api/v1/sales", 503, 2_000_000_000);
-        new WorkSlots("tests of monitoring", 3, 0).work(() -> {
+        requestDurationMetrics.add("/01/09506000134352/21/7F3KQ12345", 200, 30_000_000);
+        requestDurationMetrics.add("/api/v1/sales", 503, 2_000_000_000);
+        new MemoryWorkSlots("tests of monitoring", 3, 0).work(() -> {
             assertThat(get("/metrics").body())
                     .contains("jitrace_slots_taken{work=\"tests of monitoring\"} 1.0")
                     .contains(

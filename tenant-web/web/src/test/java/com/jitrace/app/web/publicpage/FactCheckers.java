@@ -1,6 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.consumer.checker.CheckerFiles;
+import com.jitrace.app.consumer.checker.OfflineCheckerFiles;
 import com.jitrace.app.consumer.verification.VerdictProofBuilder;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
@@ -47,7 +47,7 @@ final class FactCheckers {
         int exit = Checker.run(words, new PrintStream(printed, true, StandardCharsets.UTF_8));
         List<String> said = new ArrayList<>(List.of(exit + " " + printed.toString(StandardCharsets.UTF_8)));
         if (ReleasedCheckers.hasNode()) {
-            Path program = Files.write(Files.createTempFile(folder, "checker", ".mjs"), CheckerFiles.program());
+            Path program = Files.write(Files.createTempFile(folder, "checker", ".mjs"), OfflineCheckerFiles.program());
             Process node = new ProcessBuilder(Stream.concat(Stream.of("node", program.toString()), words.stream())
                             .toList())
                     .redirectErrorStream(true)

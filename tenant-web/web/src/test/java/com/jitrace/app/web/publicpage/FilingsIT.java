@@ -4,7 +4,7 @@ import static com.jitrace.app.governance.filing.FilingService.PLATFORM;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.app.governance.filing.DomainFiling;
+import com.jitrace.app.governance.filing.DomainIcpFiling;
 import com.jitrace.app.governance.filing.DomainVerificationFile;
 import com.jitrace.app.governance.filing.FilingService;
 import com.jitrace.app.governance.legal.MapSettingService;
@@ -35,7 +35,7 @@ class FilingsIT {
     private static final String PLATFORM_HOST = "id.test.example";
     private static final DomainVerificationFile WECHAT =
             new DomainVerificationFile("MP_verify_Ab12Cd34.txt", "Ab12Cd34\r\n");
-    private static final DomainFiling OF_BRAND = new DomainFiling("<b>酒厂</b>", "", "川ICP备22222222号", "", "");
+    private static final DomainIcpFiling OF_BRAND = new DomainIcpFiling("<b>酒厂</b>", "", "川ICP备22222222号", "", "");
 
     private final FilingService filings = APPLICATION.the(FilingService.class);
     private final MapSettingService maps = APPLICATION.the(MapSettingService.class);
@@ -73,7 +73,7 @@ class FilingsIT {
     void removeAll() {
         BRAND.admin.send("DELETE", "domains/" + DOMAIN);
         OTHER.admin.send("DELETE", "domains/" + DOMAIN);
-        asOperator(() -> filings.save(PLATFORM, DomainFiling.NONE));
+        asOperator(() -> filings.save(PLATFORM, DomainIcpFiling.NONE));
         asOperator(() -> filings.removeFile(PLATFORM, WECHAT.name()));
         showMaps(OPERATORS, Role.OPERATOR, true);
     }
@@ -81,7 +81,7 @@ class FilingsIT {
     @Test
     void eachDomainShowsItsOwnNumbersAndAllShowTheOperatorsBlockchainFiling() {
         assertThat(HostReply.get(ITEM).text()).doesNotContain("filing-");
-        DomainFiling operators = new DomainFiling(
+        DomainIcpFiling operators = new DomainIcpFiling(
                 "运营公司", "91350200MA2YJ1XR9G", "京ICP备11111111号-1", "京公网安备11010502030123号", "京网信备33333333号");
         assertThat(asOperator(() -> filings.save(PLATFORM, operators))).isEmpty();
         assertThat(asBrand(() -> filings.save(DOMAIN, OF_BRAND))).isEmpty();
@@ -98,7 +98,7 @@ class FilingsIT {
 
     @Test
     void aNumberWithATypingErrorOrWithoutDigitsIsNotStored() {
-        assertThat(asBrand(() -> filings.save(DOMAIN, new DomainFiling("酒厂", "91350200MA2YJ1XR9H", "申请中", "", ""))))
+        assertThat(asBrand(() -> filings.save(DOMAIN, new DomainIcpFiling("酒厂", "91350200MA2YJ1XR9H", "申请中", "", ""))))
                 .containsExactly("registration.check-bad", "filing.number-bad");
         assertThat(filings.footer(DOMAIN)).isEmpty();
     }
@@ -161,7 +161,7 @@ class FilingsIT {
         validate(OTHER);
 
         assertThat(OTHER.organisation.as(Role.BRAND_ADMIN, () -> filings.entries(DOMAIN)))
-                .contains(new FilingService.DomainEntries(DomainFiling.NONE, List.of()));
+                .contains(new FilingService.DomainEntries(DomainIcpFiling.NONE, List.of()));
     }
 
     @Test

@@ -2,7 +2,7 @@ package com.jitrace.app.web.publicpage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.availability.RestoreGap;
+import com.jitrace.app.consumer.availability.RestoreDataGap;
 import com.jitrace.app.consumer.availability.RestoreGapRepository;
 import com.jitrace.app.consumer.availability.ScanVerdictService;
 import com.jitrace.app.consumer.hiddencode.SealService;
@@ -121,7 +121,7 @@ class WarningsEverywhereIT {
         APPLICATION.the(Databases.class).inControlTransaction(() -> {
             APPLICATION
                     .the(RestoreGapRepository.class)
-                    .store(new RestoreGap(backup, APPLICATION.clock().millis(), true, Set.of()));
+                    .store(new RestoreDataGap(backup, APPLICATION.clock().millis(), true, Set.of()));
             return true;
         });
         APPLICATION.the(ScanVerdictService.class).readRestores();

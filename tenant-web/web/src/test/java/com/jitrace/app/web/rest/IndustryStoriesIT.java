@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.extension.InstalledPacks;
+import com.jitrace.app.extension.InstalledPackRegistry;
 import com.jitrace.app.insight.industry.StepReviewTask;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
@@ -162,7 +162,7 @@ class IndustryStoriesIT {
 
     private static Example example(String pack) {
         return APPLICATION
-                .the(InstalledPacks.class)
+                .the(InstalledPackRegistry.class)
                 .find(pack)
                 .orElseThrow()
                 .examples()

@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.insight.industry.StepReviewTask;
@@ -372,7 +372,7 @@ class OwnRulesIT {
     private static long fewestStatements(TestBrand brand, Batch goods, int first) {
         SignedInUser seller = brand.organisation.person(Role.BRAND_ADMIN);
         return IntStream.range(first, first + 4)
-                .mapToObj(index -> new SellGoods(
+                .mapToObj(index -> new SellGoodsCommand(
                         GoodsSelection.Codes.of(goods.code(index)),
                         new PlaceInput(TestPartner.REGION, ""),
                         Optional.empty()))

@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.extension.InstalledPacks;
+import com.jitrace.app.extension.InstalledPackRegistry;
 import com.jitrace.app.extension.editing.OperandReader;
 import com.jitrace.app.extension.editing.RuleSetDraftService;
 import com.jitrace.app.extension.editing.RuleSetService;
@@ -72,7 +72,7 @@ class RuleTemplatesIT {
     void eachRowOfATemplateComesBackFromItsFormUnchanged() {
         for (String pack : PACKS) {
             PackFile template =
-                    APPLICATION.the(InstalledPacks.class).template(pack).orElseThrow();
+                    APPLICATION.the(InstalledPackRegistry.class).template(pack).orElseThrow();
             List<Condition> rows = template.rules().stream()
                     .flatMap(rule -> Stream.concat(rule.when().stream(), rule.require().stream()))
                     .filter(row -> row.operator().needsOperand())

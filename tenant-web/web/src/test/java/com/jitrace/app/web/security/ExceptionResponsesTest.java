@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.jitrace.app.limit.NoFreeSlotException;
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.app.sync.chainstatus.ChainUnavailableException;
 import com.jitrace.chain.gateway.Standstill;
 import jakarta.servlet.ServletException;
@@ -29,7 +29,7 @@ class ExceptionResponsesTest {
 
     @Test
     void aBusyServerIs503AndSaysWhenToTryAgain() {
-        WorkSlots slots = new WorkSlots("tests", 1, 0);
+        MemoryWorkSlots slots = new MemoryWorkSlots("tests", 1, 0);
         NoFreeSlotException busy =
                 slots.work(() -> catchThrowableOfType(NoFreeSlotException.class, () -> slots.work(() -> "never")));
         HttpRefusal refusal = ExceptionResponses.explain(new ServletException(busy), false);

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.organisation.account.WorkOrigin;
+import com.jitrace.app.organisation.account.UserActionChannel;
 import com.jitrace.app.organisation.idempotency.IdempotencyKeyService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.TestBrand;
@@ -47,7 +47,7 @@ class IdempotencyFilterIT {
                         "Anne",
                         "A brand",
                         Set.of(Role.BRAND_USER)),
-                WorkOrigin.REQUEST);
+                UserActionChannel.REQUEST);
     }
 
     @Test

@@ -299,8 +299,8 @@ class RulesTest {
             return this;
         }
 
-        RequestFacts asked() {
-            return new RequestFacts(
+        RequestRuleInput asked() {
+            return new RequestRuleInput(
                     method, path, path, host, length, chunked, type, origin, site, session, apiKey, program);
         }
     }

@@ -7,7 +7,7 @@ import com.jitrace.app.web.publicpage.VerificationFileFilter;
 import com.jitrace.app.web.rest.RestApplication;
 import com.jitrace.app.web.security.IdempotencyFilter;
 import com.jitrace.app.web.security.SecurityFilter;
-import com.jitrace.app.web.security.SupportFilter;
+import com.jitrace.app.web.security.SupportAccessFilter;
 import com.jitrace.app.web.security.signin.ProjectionFilter;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.MultipartConfigElement;
@@ -83,7 +83,7 @@ final class TestSite {
         web.addFilter(application.the(VerificationFileFilter.class), "*.txt", requests);
         web.addFilter(application.the(VerificationFileFilter.class), "*.html", requests);
         web.addFilter(application.the(BrandDomainFilter.class), "/*", requests);
-        web.addFilter(application.the(SupportFilter.class), "/api/*", requests);
+        web.addFilter(application.the(SupportAccessFilter.class), "/api/*", requests);
         web.addFilter(application.the(SecurityFilter.class), "/*", requests);
         web.addFilter(application.the(ProjectionFilter.class), "/api/*", requests);
         web.addFilter(application.the(ProjectionFilter.class), "/epcis/*", requests);

@@ -24,7 +24,7 @@ import com.jitrace.app.web.rest.RestApplication;
 import com.jitrace.app.web.sdk.SdkServlet;
 import com.jitrace.app.web.security.IdempotencyFilter;
 import com.jitrace.app.web.security.SecurityFilter;
-import com.jitrace.app.web.security.SupportFilter;
+import com.jitrace.app.web.security.SupportAccessFilter;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.CodeGuessLimiter;
 import com.jitrace.app.web.security.address.HiddenCodeLimiter;
@@ -32,7 +32,7 @@ import com.jitrace.app.web.security.signin.AccountIdentityStore;
 import com.jitrace.app.web.security.signin.CallerAuthentication;
 import com.jitrace.app.web.security.signin.ProjectionFilter;
 import com.jitrace.app.web.template.LegalLinks;
-import com.jitrace.app.web.template.PageRules;
+import com.jitrace.app.web.template.PageLegalRequirements;
 import com.jitrace.app.web.template.StaticFiles;
 import com.jitrace.app.web.template.Templates;
 import com.jitrace.rules.CompiledClasses;
@@ -82,10 +82,10 @@ public final class WebBeans implements Extension {
             PassportLinks.class,
             VendorCodeLookup.class,
             LegalLinks.class,
-            PageRules.class,
+            PageLegalRequirements.class,
             BrandDomainFilter.class,
             VerificationFileFilter.class,
-            SupportFilter.class,
+            SupportAccessFilter.class,
             SecurityFilter.class,
             StaticFiles.class,
             Templates.class);
@@ -106,7 +106,7 @@ public final class WebBeans implements Extension {
             "console.insight.DisplayTexts",
             "console.insight.ProductList",
             "console.layout.PageAddress",
-            "console.layout.Shell",
+            "console.layout.ConsolePageContext",
             "console.partner.TiersPage",
             "console.site.SiteList",
             "security.signin.PasskeySignIn",

@@ -10,11 +10,11 @@ import java.util.List;
 /** Tells the background work when captures are due, and open pages when they have changed. */
 @ApplicationScoped
 class CaptureDueQueries implements EpcisDueQueries, ChangeStampQueries {
-    private final NoteSignerFinder noteSignerFinder;
+    private final SigningPartyFinder signingPartyFinder;
 
     @Inject
-    CaptureDueQueries(NoteSignerFinder noteSignerFinder) {
-        this.noteSignerFinder = noteSignerFinder;
+    CaptureDueQueries(SigningPartyFinder signingPartyFinder) {
+        this.signingPartyFinder = signingPartyFinder;
     }
 
     @Override
@@ -22,7 +22,7 @@ class CaptureDueQueries implements EpcisDueQueries, ChangeStampQueries {
         return List.of(
                 CaptureJobRepository.dueTime(),
                 OpenEventRepository.dueTime(),
-                EpcisAnchorRepository.dueTime(noteSignerFinder.areAllowed()));
+                EpcisAnchorRepository.dueTime(signingPartyFinder.areAllowed()));
     }
 
     @Override

@@ -1,8 +1,8 @@
 package com.jitrace.app.exchange.epcis.capture;
 
-import com.jitrace.app.exchange.epcis.format.EventFault;
-import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
-import com.jitrace.app.exchange.epcis.step.EventHoldReason;
+import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
+import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
+import com.jitrace.app.exchange.epcis.step.EpcisHoldReason;
 import com.jitrace.app.exchange.epcis.step.NoMovementReason;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,17 +14,17 @@ import java.util.stream.Collectors;
 
 /** Sorts the events of a capture whose steps are all decided: those to store, those that stay open, and earlier waits that have ended. */
 final class CaptureEventSorter {
-    private final OpenCapture capture;
+    private final RunningEpcisCapture capture;
     private final EpcisCaptureRepository rows;
     private final OpenEventRepository open;
     private final long now;
-    private final Map<Integer, ValidatedEvent> events;
-    private final Map<Integer, EventHoldReason> holds;
+    private final Map<Integer, ValidatedEpcisEvent> events;
+    private final Map<Integer, EpcisHoldReason> holds;
     private final Set<Integer> storedBefore;
     private final Set<Integer> moved;
 
     CaptureEventSorter(
-            OpenEventRepository openEventRepository, OpenCapture capture, EpcisCaptureRepository rows, long now) {
+            OpenEventRepository openEventRepository, RunningEpcisCapture capture, EpcisCaptureRepository rows, long now) {
         this.capture = capture;
         this.rows = rows;
         this.now = now;
@@ -42,20 +42,20 @@ final class CaptureEventSorter {
         for (int place : List.copyOf(events.keySet())) {
             if (moved.contains(place)) {
                 if (unfinished.contains(place)) {
-                    holds.put(place, new EventHoldReason(notRolledBack(place), EventHoldReason.Cause.PERSON));
+                    holds.put(place, new EpcisHoldReason(notRolledBack(place), EpcisHoldReason.Cause.PERSON));
                 }
             } else if (storedBefore.contains(place) || capture.automatic) {
                 events.remove(place);
                 holds.remove(place);
             } else if (!isRefused(place)) {
-                holds.put(place, EventHoldReason.refused(new EventFault(place, "", "")));
+                holds.put(place, EpcisHoldReason.refused(new EpcisEventFault(place, "", "")));
             }
         }
         rows.warn(moved.stream().map(CaptureEventSorter::notRolledBack).toList(), now);
     }
 
-    private static EventFault notRolledBack(int place) {
-        return new EventFault(
+    private static EpcisEventFault notRolledBack(int place) {
+        return new EpcisEventFault(
                 place, "epcis.not-rolled-back", "Its step was certified before the error showed, so this event stays.");
     }
 
@@ -64,7 +64,7 @@ final class CaptureEventSorter {
     }
 
     /** Writes what stays open, and returns the events that are new. */
-    List<ValidatedEvent> write() {
+    List<ValidatedEpcisEvent> write() {
         List<OpenEventRepository.OpenEvent> earlier = open.of(events.values());
         open.delete(earlier.stream().filter(row -> row.hold().refuses()).toList());
         if (!earlier.isEmpty()) {
@@ -80,7 +80,7 @@ final class CaptureEventSorter {
                     events,
                     now);
         }
-        List<ValidatedEvent> fresh = events.entrySet().stream()
+        List<ValidatedEpcisEvent> fresh = events.entrySet().stream()
                 .filter(one -> !storedBefore.contains(one.getKey()) && !isRefused(one.getKey()))
                 .map(Map.Entry::getValue)
                 .toList();
@@ -100,7 +100,7 @@ final class CaptureEventSorter {
             if (storedBefore.contains(place)) {
                 places.put(event.key(), place);
             } else if (event.declaresError() && !isRefused(place)) {
-                withdrawn.add(ValidatedEvent.key(event.id(), false));
+                withdrawn.add(ValidatedEpcisEvent.key(event.id(), false));
             }
         });
         open.close(
@@ -112,9 +112,9 @@ final class CaptureEventSorter {
                 now);
         List<OpenEventRepository.OpenEvent> ended = new ArrayList<>();
         for (OpenEventRepository.OpenEvent row : waiting) {
-            EventHoldReason hold = holds.get(places.get(row.key()));
+            EpcisHoldReason hold = holds.get(places.get(row.key()));
             if (hold != null) {
-                EventHoldReason merged = new EventHoldReason(
+                EpcisHoldReason merged = new EpcisHoldReason(
                         hold.fault(),
                         hold.cause(),
                         hold.subject(),
@@ -125,7 +125,7 @@ final class CaptureEventSorter {
                 ended.add(row);
             }
         }
-        Map<Integer, List<EventFault>> remarks = rows.remarks();
+        Map<Integer, List<EpcisEventFault>> remarks = rows.remarks();
         open.delete(
                 ended.stream().filter(row -> row.capture() == capture.number).toList());
         ended.stream()

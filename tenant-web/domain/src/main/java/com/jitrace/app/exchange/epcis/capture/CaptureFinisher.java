@@ -21,7 +21,7 @@ class CaptureFinisher {
         EpcisCapture capture = rows.read(1);
         if (rows.isStored()) {
             rows.markEnded(clock.millis());
-            eventPublisher.publish(new CaptureEnded(
+            eventPublisher.publish(new CaptureEndedEvent(
                     capture.id(), capture.success(), capture.stored(), capture.moved(), capture.waiting(), account));
         }
     }

@@ -40,13 +40,13 @@ class CaptureJobRepository {
     }
 
     /** An organisation's captures are worked on in the order in which they came. */
-    Optional<OpenCapture> oldestOpen() {
+    Optional<RunningEpcisCapture> oldestOpen() {
         return Sql.of(
                         "SELECT number, id, account_id, on_error, state = 'PLANNED' AS planned, failures, revision, automatic, seen_height, awaited_batches, awaited_until"
                                 + " FROM epcis_capture FORCE INDEX (epcis_capture_state) WHERE ? ORDER BY number LIMIT 1",
                         IS_OPEN)
                 .first(session, OpenRow.class)
-                .map(row -> new OpenCapture(this, epcisCaptureRepositoryFactory, row));
+                .map(row -> new RunningEpcisCapture(this, epcisCaptureRepositoryFactory, row));
     }
 
     /** An open capture is due at once. */
@@ -106,7 +106,7 @@ class CaptureJobRepository {
                 .insertedId(session);
     }
 
-    void insertSubmissions(List<Long> submissions, OpenCapture capture) {
+    void insertSubmissions(List<Long> submissions, RunningEpcisCapture capture) {
         Sql.insert(
                 session,
                 "INSERT INTO epcis_submission (outbox_id, capture, sending)",
@@ -116,7 +116,7 @@ class CaptureJobRepository {
                 "");
     }
 
-    List<Sent> submissionsOf(OpenCapture capture) {
+    List<Sent> submissionsOf(RunningEpcisCapture capture) {
         return Sql.of(
                         "SELECT o.id, s.sending, o.state = 'REFUSED' OR o.state = 'FINAL' AND o.height <= (?) AS decided, IF(o.state = 'REFUSED', CONCAT_WS(', ', o.reason, o.detail), '') AS refusal FROM epcis_submission s JOIN outbox o ON o.id = s.outbox_id WHERE s.capture = ?",
                         EntryFeedQueries.height(),

@@ -1,13 +1,13 @@
 package com.jitrace.app.exchange.epcis.capture;
 
-import com.jitrace.app.exchange.epcis.format.EventFault;
-import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
+import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
+import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
 import com.jitrace.app.exchange.epcis.step.EpcisStepPlan;
 import com.jitrace.app.exchange.epcis.step.EpcisStepPlanner;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
 import com.jitrace.app.limit.ReadMemoryBudget;
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.CursorRepository;
@@ -63,15 +63,15 @@ class CaptureProcessingTask implements EpcisTask {
 
     @Override
     public Progress advance(OrganisationId organisation) {
-        Optional<OpenCapture> oldest = unitOfWork.readDatabaseOf(organisation, captureJobRepository::oldestOpen);
+        Optional<RunningEpcisCapture> oldest = unitOfWork.readDatabaseOf(organisation, captureJobRepository::oldestOpen);
         if (oldest.isEmpty()) {
             return Progress.IDLE;
         }
-        OpenCapture capture = oldest.get();
+        RunningEpcisCapture capture = oldest.get();
         captureSenderContext.actAs(organisation, capture.account);
         try {
             return work(capture);
-        } catch (OpenCapture.Overtaken e) {
+        } catch (RunningEpcisCapture.Overtaken e) {
             return Progress.IDLE;
         } catch (RuntimeException e) {
             unitOfWork.inTransaction(() -> {
@@ -82,12 +82,12 @@ class CaptureProcessingTask implements EpcisTask {
         }
     }
 
-    private Progress work(OpenCapture capture) {
+    private Progress work(RunningEpcisCapture capture) {
         if (!capture.planned && !capture.givenUp) {
             if (unitOfWork.now() < capture.awaitedUntil && !epcisStepPlanner.areIssued(capture.awaitedBatches)) {
                 return Progress.WAITS_FOR_CHAIN;
             }
-            try (WorkSlots.Slot memory = awaitMemory(capture)) {
+            try (MemoryWorkSlots.Slot memory = awaitMemory(capture)) {
                 plan(capture);
             }
             return Progress.ADVANCED;
@@ -100,7 +100,7 @@ class CaptureProcessingTask implements EpcisTask {
                 || (capture.allOrNothing
                         && unitOfWork.inTransaction(() -> capture.rows().hasErrors()));
         if (stopped || !epcisStepSender.sendNext(capture)) {
-            try (WorkSlots.Slot memory = awaitMemory(capture)) {
+            try (MemoryWorkSlots.Slot memory = awaitMemory(capture)) {
                 finish(capture, stopped);
             }
         }
@@ -108,13 +108,13 @@ class CaptureProcessingTask implements EpcisTask {
     }
 
     /** For a stage that loads all events of the capture. */
-    private WorkSlots.Slot awaitMemory(OpenCapture capture) {
+    private MemoryWorkSlots.Slot awaitMemory(RunningEpcisCapture capture) {
         long bytes = unitOfWork.inTransaction(() -> capture.rows().pendingBytes());
         return ReadMemoryBudget.await(bytes * EpcisCaptureService.HEAP_BYTES_PER_BYTE);
     }
 
-    private void finish(OpenCapture capture, boolean stopped) {
-        List<EventFault> ofPositions = stopped
+    private void finish(RunningEpcisCapture capture, boolean stopped) {
+        List<EpcisEventFault> ofPositions = stopped
                 ? List.of()
                 : epcisStepPlanner.addWaypoints(
                         unitOfWork.inTransaction(() -> capture.rows().withPositions()));
@@ -125,7 +125,7 @@ class CaptureProcessingTask implements EpcisTask {
         partnerStorageQuota.update(unitOfWork.user().organisation());
     }
 
-    private void plan(OpenCapture capture) {
+    private void plan(RunningEpcisCapture capture) {
         DuplicateEventFilter arrived = unitOfWork.inTransaction(() -> new DuplicateEventFilter(
                 cursorRepository.height(), openEventRepository, epcisEventRepository, capture.rows()));
         EpcisStepPlan plan = epcisStepPlanner.plan(arrived.toRun, arrived.backlog, capture.allOrNothing);
@@ -148,12 +148,12 @@ class CaptureProcessingTask implements EpcisTask {
         });
     }
 
-    private void store(OpenCapture capture, EpcisCaptureRepository rows, boolean stopped) {
+    private void store(RunningEpcisCapture capture, EpcisCaptureRepository rows, boolean stopped) {
         long now = unitOfWork.now();
         if (capture.givenUp) {
             rows.refuse(
                     List.of(
-                            new EventFault(
+                            new EpcisEventFault(
                                     0,
                                     "epcis.broken",
                                     "Something broke on our side. Send the document again, and tell the operators if this happens twice.")),
@@ -163,7 +163,7 @@ class CaptureProcessingTask implements EpcisTask {
         if (stopped) {
             result.rollBack();
         }
-        List<ValidatedEvent> fresh = result.write();
+        List<ValidatedEpcisEvent> fresh = result.write();
         if (capture.automatic) {
             rows.delete();
         } else if (fresh.isEmpty()) {
@@ -173,13 +173,13 @@ class CaptureProcessingTask implements EpcisTask {
         }
     }
 
-    private void append(OpenCapture capture, List<ValidatedEvent> all, long now) {
+    private void append(RunningEpcisCapture capture, List<ValidatedEpcisEvent> all, long now) {
         long first = epcisEventRepository.append(
                 all.stream()
                         .map(event -> new EpcisEventRepository.NewEvent(event, 0))
                         .toList(),
                 now);
-        EventCommitments commitments = new EventCommitments(unitOfWork.newId());
+        EpcisEventCommitments commitments = new EpcisEventCommitments(unitOfWork.newId());
         epcisAnchorRepository.insert(first, capture, commitments, all);
     }
 }

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.organisation.account.WorkOrigin;
+import com.jitrace.app.organisation.account.UserActionChannel;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -30,6 +30,6 @@ class CaptureSenderContext {
                         .filter(who ->
                                 accountService.having(organisation, who.roles()).contains(account))
                         .orElseGet(() -> new SignedInUser(account, organisation.value(), "", "", Set.of(Role.AUDITOR))),
-                WorkOrigin.ACCEPTED_JOB);
+                UserActionChannel.ACCEPTED_JOB);
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.epcis.capture;
 
-import com.jitrace.app.exchange.epcis.format.EventFault;
-import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
+import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
+import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
 import com.jitrace.app.exchange.epcis.step.CaptureBacklog;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import java.util.ArrayList;
@@ -17,10 +17,10 @@ import java.util.stream.Stream;
 
 /** Compares the events of a capture with those that the organisation has. One that is stored runs again only while it waits. */
 final class DuplicateEventFilter {
-    final Map<Integer, ValidatedEvent> toRun = new TreeMap<>();
+    final Map<Integer, ValidatedEpcisEvent> toRun = new TreeMap<>();
     final List<Integer> repeated = new ArrayList<>();
     final List<Integer> waiting = new ArrayList<>();
-    final List<EventFault> errors = new ArrayList<>();
+    final List<EpcisEventFault> errors = new ArrayList<>();
     final CaptureBacklog backlog;
 
     /** Of the read model, before any goods are looked up. */
@@ -36,15 +36,15 @@ final class DuplicateEventFilter {
             EpcisCaptureRepository rows) {
 
         this.height = height;
-        Map<Integer, ValidatedEvent> events = rows.pending();
-        Map<Integer, ValidatedEvent> asEarlier = new HashMap<>();
+        Map<Integer, ValidatedEpcisEvent> events = rows.pending();
+        Map<Integer, ValidatedEpcisEvent> asEarlier = new HashMap<>();
         events.forEach((place, event) -> event.withEarlierHash().ifPresent(other -> asEarlier.put(place, other)));
 
         boolean anyDeclared = epcisEventRepository.hasDeclarations();
         Map<String, String> hashes =
                 epcisEventRepository.hashes(Stream.concat(events.values().stream(), asEarlier.values().stream())
                         .flatMap(event -> anyDeclared
-                                ? Stream.of(event.key(), ValidatedEvent.key(event.id(), true))
+                                ? Stream.of(event.key(), ValidatedEpcisEvent.key(event.id(), true))
                                 : Stream.of(event.key()))
                         .toList());
 
@@ -59,8 +59,8 @@ final class DuplicateEventFilter {
                 rests,
                 openEventRepository.unfilledUnits(rests.keySet()),
                 events.values().stream()
-                        .map(ValidatedEvent::id)
-                        .filter(id -> anyDeclared && hashes.containsKey(ValidatedEvent.key(id, true)))
+                        .map(ValidatedEpcisEvent::id)
+                        .filter(id -> anyDeclared && hashes.containsKey(ValidatedEpcisEvent.key(id, true)))
                         .collect(Collectors.toSet()));
         Set<String> notSeenYet = new HashSet<>(rests.keySet());
         events.forEach((place, event) -> sort(
@@ -72,12 +72,12 @@ final class DuplicateEventFilter {
                 notSeenYet));
     }
 
-    private void sort(int place, ValidatedEvent event, Map<String, String> hashes, Set<String> waitingKeys) {
+    private void sort(int place, ValidatedEpcisEvent event, Map<String, String> hashes, Set<String> waitingKeys) {
         String known = hashes.putIfAbsent(event.key(), event.hash());
         if (known == null) {
             toRun.put(place, event);
         } else if (!known.equals(event.hash())) {
-            errors.add(new EventFault(
+            errors.add(new EpcisEventFault(
                     place,
                     EpcisCapture.ID_TAKEN,
                     "Another event has the eventID " + event.id() + ". Give this one its own."));

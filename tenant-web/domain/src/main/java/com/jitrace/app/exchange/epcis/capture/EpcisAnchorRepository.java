@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.epcis.capture;
 
-import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
+import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.Dependent;
@@ -12,7 +12,7 @@ import org.hibernate.Session;
 /** Reads and writes the table {@code epcis_anchor} in the open database. */
 @Dependent
 class EpcisAnchorRepository {
-    record Anchor(long firstEvent, EventCommitments commitments, List<Hash> leaves, String batch) {}
+    record Anchor(long firstEvent, EpcisEventCommitments commitments, List<Hash> leaves, String batch) {}
 
     /** @param submission 0 while it has none */
     record DueAnchor(long firstEvent, String capture, String account, long submission, boolean onItsWay) {}
@@ -41,13 +41,13 @@ class EpcisAnchorRepository {
                         session,
                         row -> new Anchor(
                                 row.getLong("first_event"),
-                                new EventCommitments(row.getString("seed")),
+                                new EpcisEventCommitments(row.getString("seed")),
                                 Hash.split(row.getString("leaves")),
                                 row.getString("batch_id")))
                 .getFirst();
     }
 
-    void insert(long first, OpenCapture capture, EventCommitments commitments, List<ValidatedEvent> all) {
+    void insert(long first, RunningEpcisCapture capture, EpcisEventCommitments commitments, List<ValidatedEpcisEvent> all) {
         Sql.of(
                         "INSERT INTO epcis_anchor (first_event, capture, account_id, seed, leaves) VALUES (?)",
                         List.of(

@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.epcis.capture;
 
-import com.jitrace.app.exchange.epcis.format.EventFault;
+import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import java.util.List;
 
 /**
@@ -25,11 +25,11 @@ public record EpcisCapture(
         int waiting,
         int onlyStored,
         boolean committed,
-        List<EventFault> errors,
-        List<EventFault> warnings,
+        List<EpcisEventFault> errors,
+        List<EpcisEventFault> warnings,
         List<StoredReason> notes) {
     /** @param first the reason, with the first event that has it */
-    public record StoredReason(EventFault first, int events) {}
+    public record StoredReason(EpcisEventFault first, int events) {}
 
     /** The code of the error that another event has the same eventID. */
     public static final String ID_TAKEN = "epcis.id-taken";

@@ -1,10 +1,10 @@
 package com.jitrace.app.exchange.epcis.capture;
 
-import com.jitrace.app.exchange.epcis.format.EventFault;
-import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
+import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
+import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
 import com.jitrace.app.exchange.epcis.step.EpcisStepPlan;
-import com.jitrace.app.exchange.epcis.step.EventHoldReason;
-import com.jitrace.app.exchange.epcis.step.EventStep;
+import com.jitrace.app.exchange.epcis.step.EpcisHoldReason;
+import com.jitrace.app.exchange.epcis.step.EpcisEventStep;
 import com.jitrace.app.exchange.epcis.step.NoMovementReason;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.exchange.epcis.store.LargeRowInsertRepository;
@@ -55,7 +55,7 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
                 .getFirst();
     }
 
-    private List<EventFault> faults(boolean refuses, int rowsMax) {
+    private List<EpcisEventFault> faults(boolean refuses, int rowsMax) {
         return Sql.of(
                         "SELECT place, code, detail FROM epcis_fault WHERE capture = ? AND refuses = ? AND code NOT LIKE ? ORDER BY place, code LIMIT ?",
                         number,
@@ -65,7 +65,7 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
                 .list(session, EpcisCaptureRepository::fault);
     }
 
-    private List<EventFault> waits(int rowsMax) {
+    private List<EpcisEventFault> waits(int rowsMax) {
         return Sql.of(
                         "SELECT place, code, CONCAT('The event waits. ', detail) AS detail FROM epcis_open WHERE capture = ? AND cause <> 'REFUSED' ORDER BY place LIMIT ?",
                         number,
@@ -82,11 +82,11 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
     }
 
     /** Warnings and notes, by the place of their event. */
-    Map<Integer, List<EventFault>> remarks() {
+    Map<Integer, List<EpcisEventFault>> remarks() {
         return Sql.of("SELECT place, code, detail FROM epcis_fault WHERE capture = ? AND NOT refuses", number)
                 .list(session, EpcisCaptureRepository::fault)
                 .stream()
-                .collect(Collectors.groupingBy(EventFault::event));
+                .collect(Collectors.groupingBy(EpcisEventFault::event));
     }
 
     boolean isStored() {
@@ -116,12 +116,12 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
                 .list(session, row -> row.getInt("place")));
     }
 
-    List<String> keys(List<EventStep> steps) {
+    List<String> keys(List<EpcisEventStep> steps) {
         return Sql.of(
                         "SELECT event_id, declares_error FROM epcis_pending WHERE capture = ? AND ?",
                         number,
                         atPlacesOf(steps))
-                .list(session, row -> ValidatedEvent.key(row.getString("event_id"), row.getBoolean("declares_error")));
+                .list(session, row -> ValidatedEpcisEvent.key(row.getString("event_id"), row.getBoolean("declares_error")));
     }
 
     void markStoredBefore(Collection<Integer> places) {
@@ -193,7 +193,7 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
                 .execute(session);
     }
 
-    void add(Map<Integer, ValidatedEvent> events) {
+    void add(Map<Integer, ValidatedEpcisEvent> events) {
         List<List<Object>> rows = new ArrayList<>();
         events.forEach((place, event) ->
                 rows.add(List.of(event.text(), event.id(), event.hash(), event.declaresError(), number, place)));
@@ -207,12 +207,12 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
     }
 
     /** By their place in the document. */
-    Map<Integer, ValidatedEvent> pending() {
+    Map<Integer, ValidatedEpcisEvent> pending() {
         return pending(Sql.of("TRUE"));
     }
 
-    private Map<Integer, ValidatedEvent> pending(Sql condition) {
-        Map<Integer, ValidatedEvent> all = new TreeMap<>();
+    private Map<Integer, ValidatedEpcisEvent> pending(Sql condition) {
+        Map<Integer, ValidatedEpcisEvent> all = new TreeMap<>();
         Sql.of(
                 "SELECT " + EpcisEventRepository.KEPT_COLUMNS + ", place FROM epcis_pending WHERE capture = ? AND ?",
                 number,
@@ -225,7 +225,7 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
     }
 
     /** The pending events that may have a position, and are neither refused nor waiting. */
-    Map<Integer, ValidatedEvent> withPositions() {
+    Map<Integer, ValidatedEpcisEvent> withPositions() {
         return pending(Sql.of(
                 "(INSTR(CAST(body AS BINARY), 'geo:') > 0 OR INSTR(CAST(body AS BINARY), 'latitude') > 0)"
                         + " AND place NOT IN (SELECT place FROM epcis_hold WHERE capture = ?)",
@@ -233,12 +233,12 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
     }
 
     /** These remarks say more about their events than the notes so far. */
-    void replaceNotes(List<EventFault> remarks, long now) {
+    void replaceNotes(List<EpcisEventFault> remarks, long now) {
         if (!remarks.isEmpty()) {
             Sql.of(
                             "DELETE FROM epcis_fault WHERE capture = ? AND place IN (?) AND code LIKE ?",
                             number,
-                            remarks.stream().map(EventFault::event).toList(),
+                            remarks.stream().map(EpcisEventFault::event).toList(),
                             NoMovementReason.PREFIX + "%")
                     .execute(session);
             warn(remarks, now);
@@ -259,41 +259,41 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
     }
 
     /** @param sending the revision at which they were sent together */
-    List<EventStep> sentSteps(int sending) {
+    List<EpcisEventStep> sentSteps(int sending) {
         return steps(Sql.of("state = 'SENT' AND sending = ?", sending));
     }
 
     /** Those of the sent steps that have had all their tries. */
-    List<EventStep> exhaustedSteps(int sending, int triesMax) {
+    List<EpcisEventStep> exhaustedSteps(int sending, int triesMax) {
         return steps(Sql.of("state = 'SENT' AND sending = ? AND tries >= ?", sending, triesMax));
     }
 
-    private List<EventStep> steps(Sql condition) {
+    private List<EpcisEventStep> steps(Sql condition) {
         return Sql.of("SELECT step FROM epcis_step WHERE capture = ? AND ? ORDER BY place", number, condition)
-                .list(session, row -> EventStep.read(row.getString("step")));
+                .list(session, row -> EpcisEventStep.read(row.getString("step")));
     }
 
-    List<EventStep> nextWave() {
+    List<EpcisEventStep> nextWave() {
         return steps(Sql.of(
                 "state = 'OPEN' AND wave = ?",
                 Sql.of("SELECT MIN(wave) FROM epcis_step WHERE capture = ? AND state = 'OPEN'", number)
                         .number(session)));
     }
 
-    void markStepsSent(List<EventStep> steps, int sending) {
+    void markStepsSent(List<EpcisEventStep> steps, int sending) {
         setSteps(steps, "state = 'SENT', tries = tries + 1, sending = ?", sending);
     }
 
-    void markStepsDone(List<EventStep> steps) {
+    void markStepsDone(List<EpcisEventStep> steps) {
         setSteps(steps, "state = 'DONE'");
     }
 
-    void reopenSteps(List<EventStep> steps) {
+    void reopenSteps(List<EpcisEventStep> steps) {
         setSteps(steps, "state = 'OPEN'");
     }
 
     /** @param steps of one act */
-    private void setSteps(List<EventStep> steps, String columns, Object... values) {
+    private void setSteps(List<EpcisEventStep> steps, String columns, Object... values) {
         Sql.of(
                         "UPDATE epcis_step SET ? WHERE capture = ? AND act IN ('', ?) AND ?",
                         Sql.of(columns, values),
@@ -304,7 +304,7 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
     }
 
     /** As ranges, because most events of a wave follow each other, and the database looks up each member of a list alone. */
-    private static Sql atPlacesOf(List<EventStep> steps) {
+    private static Sql atPlacesOf(List<EpcisEventStep> steps) {
         BitSet places = new BitSet();
         steps.forEach(step -> places.set(step.place()));
         List<Sql> conditions = new ArrayList<>();
@@ -324,26 +324,26 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
     }
 
     /** Leaves these events out. */
-    void refuse(List<EventFault> errors, long now) {
-        hold(errors.stream().map(EventHoldReason::refused).toList(), now);
+    void refuse(List<EpcisEventFault> errors, long now) {
+        hold(errors.stream().map(EpcisHoldReason::refused).toList(), now);
     }
 
     /** Drops the steps of these events, unless they move a part of their goods. An event that is stored already cannot be refused, and waits for a person. */
-    void hold(List<EventHoldReason> found, long now) {
+    void hold(List<EpcisHoldReason> found, long now) {
         if (found.isEmpty()) {
             return;
         }
         Set<Integer> stored = placesStoredBefore();
-        List<EventHoldReason> holds = found.stream()
+        List<EpcisHoldReason> holds = found.stream()
                 .map(one -> one.refuses() && stored.contains(one.place())
-                        ? new EventHoldReason(one.fault(), EventHoldReason.Cause.PERSON)
+                        ? new EpcisHoldReason(one.fault(), EpcisHoldReason.Cause.PERSON)
                         : one)
                 .toList();
         note(
                 true,
                 holds.stream()
-                        .filter(EventHoldReason::refuses)
-                        .map(EventHoldReason::fault)
+                        .filter(EpcisHoldReason::refuses)
+                        .map(EpcisHoldReason::fault)
                         .toList(),
                 now);
         longRowRepository.insert(
@@ -356,16 +356,16 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
                         number,
                         holds.stream()
                                 .filter(one -> one.rest().isEmpty())
-                                .map(EventHoldReason::place)
+                                .map(EpcisHoldReason::place)
                                 .toList())
                 .execute(session);
     }
 
-    Map<Integer, EventHoldReason> holds() {
+    Map<Integer, EpcisHoldReason> holds() {
         return Sql.of("SELECT " + OpenEventRepository.HOLD_COLUMNS + " FROM epcis_hold WHERE capture = ?", number)
                 .list(session, OpenEventRepository::hold)
                 .stream()
-                .collect(Collectors.toMap(EventHoldReason::place, hold -> hold));
+                .collect(Collectors.toMap(EpcisHoldReason::place, hold -> hold));
     }
 
     void delete() {
@@ -373,11 +373,11 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
         Sql.of("DELETE FROM epcis_capture WHERE number = ?", number).execute(session);
     }
 
-    void warn(List<EventFault> warnings, long now) {
+    void warn(List<EpcisEventFault> warnings, long now) {
         note(false, warnings, now);
     }
 
-    private void note(boolean refuses, List<EventFault> faults, long now) {
+    private void note(boolean refuses, List<EpcisEventFault> faults, long now) {
         Sql.insert(
                 session,
                 "INSERT INTO epcis_fault (capture, refuses, place, code, detail, found_at)",
@@ -403,8 +403,8 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
         }
     }
 
-    static EventFault fault(ResultSet row) throws SQLException {
-        return new EventFault(row.getInt("place"), row.getString("code"), row.getString("detail"));
+    static EpcisEventFault fault(ResultSet row) throws SQLException {
+        return new EpcisEventFault(row.getInt("place"), row.getString("code"), row.getString("detail"));
     }
 
     /** Holds what each {@link EpcisCaptureRepository} needs, so that its callers do not. */

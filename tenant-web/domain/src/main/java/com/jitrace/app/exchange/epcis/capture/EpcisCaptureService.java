@@ -2,11 +2,11 @@ package com.jitrace.app.exchange.epcis.capture;
 
 import com.jitrace.app.exchange.epcis.format.EpcisDocument;
 import com.jitrace.app.exchange.epcis.format.EpcisException;
-import com.jitrace.app.exchange.epcis.format.EventFault;
+import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import com.jitrace.app.exchange.epcis.format.LimitedDocumentStream;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.limit.ReadMemoryBudget;
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -35,7 +35,7 @@ public class EpcisCaptureService {
     static final long STORED_CHARACTERS_MAX = 20_000_000_000L;
     private static final int ERRORS_IN_LISTS_MAX = 3;
     static final int HEAP_BYTES_PER_BYTE = 4;
-    private static final WorkSlots READERS = new WorkSlots("EPCIS documents", WorkKind.EPCIS.threads(), 20_000);
+    private static final MemoryWorkSlots READERS = new MemoryWorkSlots("EPCIS documents", WorkKind.EPCIS.threads(), 20_000);
 
     /** @param event its eventID */
     public record OfOneEvent(EpcisCapture capture, String event) {}
@@ -101,7 +101,7 @@ public class EpcisCaptureService {
                                 + " bytes. Send less at once, or ask the operators for a larger heap.");
             }
             // the memory first, so that a document which waits for it keeps no small one from a slot
-            try (WorkSlots.Slot memory = ReadMemoryBudget.reserve(file.size() * HEAP_BYTES_PER_BYTE)) {
+            try (MemoryWorkSlots.Slot memory = ReadMemoryBudget.reserve(file.size() * HEAP_BYTES_PER_BYTE)) {
                 return READERS.work(() -> work.apply(EpcisDocument.read(Channels.newInputStream(file))));
             }
         } catch (IOException e) {
@@ -111,7 +111,7 @@ public class EpcisCaptureService {
 
     private EpcisCapture start(EpcisDocument document, EpcisCapture.OnError onError) {
         if (onError == EpcisCapture.OnError.ROLLBACK && !document.faults().isEmpty()) {
-            EventFault first = document.faults().getFirst();
+            EpcisEventFault first = document.faults().getFirst();
             throw new EpcisException(
                     EpcisException.Kind.INVALID,
                     "Nothing was stored. Event " + first.event() + ": " + first.detail(),

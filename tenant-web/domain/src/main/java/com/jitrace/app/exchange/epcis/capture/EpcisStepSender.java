@@ -1,12 +1,12 @@
 package com.jitrace.app.exchange.epcis.capture;
 
-import com.jitrace.app.exchange.epcis.format.EventFault;
+import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import com.jitrace.app.exchange.epcis.step.EpcisStepRecorder;
-import com.jitrace.app.exchange.epcis.step.EventStep;
+import com.jitrace.app.exchange.epcis.step.EpcisEventStep;
 import com.jitrace.app.exchange.epcis.store.CapturedEntryRepository;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.LateCommit;
+import com.jitrace.app.organisation.tenancy.DeferredCommit;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -44,9 +44,9 @@ class EpcisStepSender {
     }
 
     /** False when no step is left. */
-    boolean sendNext(OpenCapture capture) {
-        List<EventStep> wave = unitOfWork.inTransaction(() -> capture.rows().nextWave());
-        for (List<EventStep> group : epcisStepRecorder.groups(wave).stream()
+    boolean sendNext(RunningEpcisCapture capture) {
+        List<EpcisEventStep> wave = unitOfWork.inTransaction(() -> capture.rows().nextWave());
+        for (List<EpcisEventStep> group : epcisStepRecorder.groups(wave).stream()
                 .limit(GROUPS_PER_TURN_MAX)
                 .toList()) {
             if (!send(capture, group) && capture.allOrNothing) {
@@ -56,9 +56,9 @@ class EpcisStepSender {
         return !wave.isEmpty();
     }
 
-    private boolean send(OpenCapture capture, List<EventStep> group) {
+    private boolean send(RunningEpcisCapture capture, List<EpcisEventStep> group) {
         // no marker is needed: what the use cases write before their submissions can be repeated
-        try (LateCommit late = databases.commitLate(unitOfWork.user().organisation(), () -> {})) {
+        try (DeferredCommit late = databases.commitLate(unitOfWork.user().organisation(), () -> {})) {
             EpcisStepRecorder.Attempt attempt = epcisStepRecorder.record(group);
             if (attempt.submissions().isEmpty() && attempt.holds().isEmpty()) {
                 throw new IllegalStateException("event " + group.getFirst().place() + " of " + capture.id
@@ -79,7 +79,7 @@ class EpcisStepSender {
     }
 
     /** Idle when nothing is on its way. */
-    EpcisTask.Progress settle(OpenCapture capture) {
+    EpcisTask.Progress settle(RunningEpcisCapture capture) {
         List<CaptureJobRepository.Sent> all =
                 databases.readOnly(unitOfWork.user().organisation(), () -> captureJobRepository.submissionsOf(capture));
         if (!all.stream().allMatch(CaptureJobRepository.Sent::decided)) {
@@ -92,18 +92,18 @@ class EpcisStepSender {
         return all.isEmpty() ? EpcisTask.Progress.IDLE : EpcisTask.Progress.ADVANCED;
     }
 
-    private void settleGroup(OpenCapture capture, List<CaptureJobRepository.Sent> together) {
+    private void settleGroup(RunningEpcisCapture capture, List<CaptureJobRepository.Sent> together) {
         int sending = together.getFirst().sending();
         List<Long> submissions =
                 together.stream().map(CaptureJobRepository.Sent::submission).toList();
-        List<EventStep> steps = unitOfWork.inTransaction(() -> capture.rows().sentSteps(sending));
+        List<EpcisEventStep> steps = unitOfWork.inTransaction(() -> capture.rows().sentSteps(sending));
         Map<String, Long> entries = unitOfWork.inTransaction(() -> capturedEntryRepository.of(submissions));
         String refusal = together.stream()
                 .map(CaptureJobRepository.Sent::refusal)
                 .filter(why -> !why.isEmpty())
                 .findFirst()
                 .orElse("");
-        List<EventStep> done =
+        List<EpcisEventStep> done =
                 refusal.isEmpty() ? steps : epcisStepRecorder.movedBy(steps, List.copyOf(entries.keySet()));
         capture.change(unitOfWork, rows -> {
             List<String> keys = rows.keys(done);
@@ -122,11 +122,11 @@ class EpcisStepSender {
         });
     }
 
-    private void retry(EpcisCaptureRepository rows, int sending, List<EventStep> done, String refusal) {
+    private void retry(EpcisCaptureRepository rows, int sending, List<EpcisEventStep> done, String refusal) {
         rows.warn(
                 done.stream()
                         .filter(step -> step.codes().size() + step.units().size() > 1)
-                        .map(step -> new EventFault(
+                        .map(step -> new EpcisEventFault(
                                 step.place(),
                                 "epcis.partly-refused",
                                 "Check that all of its goods have moved. The chain refused a submission beside theirs: "
@@ -135,7 +135,7 @@ class EpcisStepSender {
                 unitOfWork.now());
         rows.refuse(
                 rows.exhaustedSteps(sending, TRIES_MAX).stream()
-                        .map(step -> new EventFault(
+                        .map(step -> new EpcisEventFault(
                                 step.place(), "epcis.chain-refused", "The chain refused the step: " + refusal))
                         .toList(),
                 unitOfWork.now());

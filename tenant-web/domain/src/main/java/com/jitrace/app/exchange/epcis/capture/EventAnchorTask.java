@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.epcis.capture;
 
 import com.jitrace.app.exchange.epcis.capture.EpcisAnchorRepository.DueAnchor;
-import com.jitrace.app.exchange.epcis.format.EventFault;
+import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -24,7 +24,7 @@ class EventAnchorTask implements EpcisTask {
 
     private final UnitOfWork unitOfWork;
     private final CaptureSenderContext captureSenderContext;
-    private final NoteSignerFinder noteSignerFinder;
+    private final SigningPartyFinder signingPartyFinder;
     private final Outbox outbox;
     private final CaptureFinisher captureFinisher;
     private final EpcisAnchorRepository epcisAnchorRepository;
@@ -34,14 +34,14 @@ class EventAnchorTask implements EpcisTask {
     EventAnchorTask(
             UnitOfWork unitOfWork,
             CaptureSenderContext captureSenderContext,
-            NoteSignerFinder noteSignerFinder,
+            SigningPartyFinder signingPartyFinder,
             Outbox outbox,
             CaptureFinisher captureFinisher,
             EpcisAnchorRepository epcisAnchorRepository,
             EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory) {
         this.unitOfWork = unitOfWork;
         this.captureSenderContext = captureSenderContext;
-        this.noteSignerFinder = noteSignerFinder;
+        this.signingPartyFinder = signingPartyFinder;
         this.outbox = outbox;
         this.captureFinisher = captureFinisher;
         this.epcisAnchorRepository = epcisAnchorRepository;
@@ -52,12 +52,12 @@ class EventAnchorTask implements EpcisTask {
     public Progress advance(OrganisationId organisation) {
         List<DueAnchor> open = unitOfWork.readDatabaseOf(
                 organisation,
-                () -> epcisAnchorRepository.due(noteSignerFinder.areAllowed(), unitOfWork.now(), ANCHORS_PER_TURN_MAX));
+                () -> epcisAnchorRepository.due(signingPartyFinder.areAllowed(), unitOfWork.now(), ANCHORS_PER_TURN_MAX));
         Progress progress = open.isEmpty() ? Progress.IDLE : Progress.WAITS_FOR_CHAIN;
         for (DueAnchor anchor : open) {
             if (!anchor.onItsWay()) {
                 captureSenderContext.actAs(organisation, anchor.account());
-                progress = advanceOne(anchor, noteSignerFinder.of(organisation));
+                progress = advanceOne(anchor, signingPartyFinder.of(organisation));
             }
         }
         return progress;
@@ -90,11 +90,11 @@ class EventAnchorTask implements EpcisTask {
         epcisCaptureRepositoryFactory.of(anchor.capture()).ifPresent(rows -> {
             if (certified.isEmpty()) {
                 rows.warn(
-                        List.of(new EventFault(
+                        List.of(new EpcisEventFault(
                                 0,
                                 "epcis.commitment-delayed",
                                 "The events are stored, and their commitment is sent later. "
-                                        + (noteSignerFinder.areAllowed()
+                                        + (signingPartyFinder.areAllowed()
                                                 ? "The chain did not take it; it is tried every hour."
                                                 : "The operators must first set JITRACE_CHAIN_RULES to 4."))),
                         unitOfWork.now());

@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.epcis.capture;
 
-import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
+import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -55,7 +55,7 @@ class EventRetryTask implements EpcisTask {
     private Progress start(String account, long now) {
         openEventRepository.stopRetrying(now, RETRIED_FOR);
         List<String> keys = openEventRepository.chooseForRetry(account, now);
-        Map<Integer, ValidatedEvent> events = new TreeMap<>();
+        Map<Integer, ValidatedEpcisEvent> events = new TreeMap<>();
         openEventRepository.retriedEvents(keys).forEach(event -> events.put(events.size() + 1, event));
         openEventRepository.countTry(keys, now);
         epcisCaptureRepositoryFactory

@@ -1,9 +1,9 @@
 package com.jitrace.app.exchange.epcis.capture;
 
-import com.jitrace.app.exchange.epcis.format.EventFault;
+import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import com.jitrace.app.exchange.epcis.format.LimitedDocumentStream;
-import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
-import com.jitrace.app.exchange.epcis.step.EventHoldReason;
+import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
+import com.jitrace.app.exchange.epcis.step.EpcisHoldReason;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.exchange.epcis.store.LargeRowInsertRepository;
 import com.jitrace.app.organisation.listing.ListQuery;
@@ -46,7 +46,7 @@ class OpenEventRepository {
     private static final long REFUSED_CHARACTERS_MAX = 200_000_000;
 
     /** One capture's row of an event; an event that was sent again has several. */
-    record OpenEvent(long capture, String key, EventHoldReason hold) {}
+    record OpenEvent(long capture, String key, EpcisHoldReason hold) {}
 
     private final Session session;
 
@@ -68,7 +68,7 @@ class OpenEventRepository {
         this.cursorRepository = cursorRepository;
     }
 
-    static List<Object> values(long capture, EventHoldReason hold) {
+    static List<Object> values(long capture, EpcisHoldReason hold) {
         return List.of(
                 capture,
                 hold.place(),
@@ -79,10 +79,10 @@ class OpenEventRepository {
                 String.join("\n", hold.rest()));
     }
 
-    static EventHoldReason hold(ResultSet row) throws SQLException {
-        return new EventHoldReason(
+    static EpcisHoldReason hold(ResultSet row) throws SQLException {
+        return new EpcisHoldReason(
                 EpcisCaptureRepository.fault(row),
-                EventHoldReason.Cause.valueOf(row.getString("cause")),
+                EpcisHoldReason.Cause.valueOf(row.getString("cause")),
                 row.getString("subject"),
                 row.getString("rest").lines().toList());
     }
@@ -93,13 +93,13 @@ class OpenEventRepository {
     }
 
     /** The rows of these events, and of those that they declare wrong. */
-    List<OpenEvent> of(Collection<ValidatedEvent> events) {
+    List<OpenEvent> of(Collection<ValidatedEpcisEvent> events) {
         return where(Sql.of("TRUE LIMIT 1")).isEmpty()
                 ? List.of()
                 : where(Sql.of(
                         "event_key IN (?)",
                         events.stream()
-                                .flatMap(event -> Stream.of(event.key(), ValidatedEvent.key(event.id(), false)))
+                                .flatMap(event -> Stream.of(event.key(), ValidatedEpcisEvent.key(event.id(), false)))
                                 .distinct()
                                 .toList()));
     }
@@ -120,11 +120,11 @@ class OpenEventRepository {
     }
 
     /** The earlier rows of a waiting event become copies without its text. */
-    void add(OpenCapture capture, List<EventHoldReason> holds, Map<Integer, ValidatedEvent> events, long now) {
+    void add(RunningEpcisCapture capture, List<EpcisHoldReason> holds, Map<Integer, ValidatedEpcisEvent> events, long now) {
         List<List<Object>> rows = new ArrayList<>();
         List<String> waiting = new ArrayList<>();
-        for (EventHoldReason hold : holds) {
-            ValidatedEvent event = Objects.requireNonNull(events.get(hold.place()));
+        for (EpcisHoldReason hold : holds) {
+            ValidatedEpcisEvent event = Objects.requireNonNull(events.get(hold.place()));
             List<Object> row = new ArrayList<>(values(capture.number, hold));
             row.addAll(List.of(
                     event.text(),
@@ -152,7 +152,7 @@ class OpenEventRepository {
     }
 
     /** Gives a row the reason that a later run has found. */
-    void update(OpenEvent row, EventHoldReason hold) {
+    void update(OpenEvent row, EpcisHoldReason hold) {
         if (!row.hold().fault().detail().equals(hold.fault().detail())
                 || row.hold().cause() != hold.cause()
                 || !row.hold().rest().equals(hold.rest())) {
@@ -180,7 +180,7 @@ class OpenEventRepository {
     }
 
     /** Ends the wait, and tells the rows' captures. An event that had moved a part of its goods is counted already. */
-    void close(List<OpenEvent> rows, boolean moved, Function<OpenEvent, List<EventFault>> remarks, long now) {
+    void close(List<OpenEvent> rows, boolean moved, Function<OpenEvent, List<EpcisEventFault>> remarks, long now) {
         byCapture(rows).forEach((number, some) -> {
             EpcisCaptureRepository capture = epcisCaptureRepositoryFactory.create(number);
             long whole =
@@ -193,7 +193,7 @@ class OpenEventRepository {
             capture.warn(
                     some.stream()
                             .flatMap(row -> remarks.apply(row).stream()
-                                    .map(remark -> new EventFault(row.hold().place(), remark.code(), remark.detail())))
+                                    .map(remark -> new EpcisEventFault(row.hold().place(), remark.code(), remark.detail())))
                             .toList(),
                     now);
         });
@@ -205,7 +205,7 @@ class OpenEventRepository {
     }
 
     /** The first few reasons why a capture's events are open; those that need a person come first. */
-    List<EventHoldReason> reasons(long capture) {
+    List<EpcisHoldReason> reasons(long capture) {
         return where(Sql.of("capture = ? AND code <> '' ORDER BY retried, place LIMIT ?", capture, REASONS_MAX))
                 .stream()
                 .map(OpenEvent::hold)
@@ -287,7 +287,7 @@ class OpenEventRepository {
     }
 
     /** Those with these keys that are still retried, in the order of their documents. */
-    List<ValidatedEvent> retriedEvents(List<String> keys) {
+    List<ValidatedEpcisEvent> retriedEvents(List<String> keys) {
         return Sql.of(
                         "SELECT " + EpcisEventRepository.KEPT_COLUMNS
                                 + " FROM epcis_open WHERE retried = TRUE AND event_key IN (?) ORDER BY capture, place",

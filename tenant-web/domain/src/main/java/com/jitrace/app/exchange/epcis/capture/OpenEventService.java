@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.epcis.capture;
 
-import com.jitrace.app.exchange.epcis.step.EventHoldReason;
+import com.jitrace.app.exchange.epcis.step.EpcisHoldReason;
 import com.jitrace.app.exchange.epcis.step.NoMovementReason;
 import com.jitrace.app.exchange.epcis.step.OutsideCustomerRepository;
 import com.jitrace.app.organisation.account.Allowed;
@@ -33,7 +33,7 @@ public class OpenEventService {
             EpcisCapture capture,
             int refused,
             boolean needsPerson,
-            List<EventHoldReason> reasons,
+            List<EpcisHoldReason> reasons,
             List<String> customers) {}
 
     private final UnitOfWork unitOfWork;

@@ -27,9 +27,9 @@ public final class EpcisDocument {
     private record Unchecked(String text, String fault) {}
 
     private final List<Unchecked> unchecked = new ArrayList<>();
-    private final Map<Integer, ValidatedEvent> events = new TreeMap<>();
-    private final List<EventFault> faults = new ArrayList<>();
-    private final Set<EventFault> warnings = new LinkedHashSet<>();
+    private final Map<Integer, ValidatedEpcisEvent> events = new TreeMap<>();
+    private final List<EpcisEventFault> faults = new ArrayList<>();
+    private final Set<EpcisEventFault> warnings = new LinkedHashSet<>();
     private int identifiers;
 
     private EpcisDocument() {}
@@ -68,7 +68,7 @@ public final class EpcisDocument {
     }
 
     void noteMasterData() {
-        warnings.add(new EventFault(0, "epcis.master-data", "The master data of the document is not kept."));
+        warnings.add(new EpcisEventFault(0, "epcis.master-data", "The master data of the document is not kept."));
     }
 
     private void check(Unchecked one) {
@@ -76,29 +76,29 @@ public final class EpcisDocument {
         try {
             events.put(position, checked(one));
         } catch (EpcisException | DateTimeException e) {
-            faults.add(new EventFault(position, "epcis.form", String.valueOf(e.getMessage())));
+            faults.add(new EpcisEventFault(position, "epcis.form", String.valueOf(e.getMessage())));
         }
         LimitedDocumentStream.require(
                 identifiers, LimitedDocumentStream.IDENTIFIERS_MAX, "EPCs and classes in a document");
     }
 
-    private ValidatedEvent checked(Unchecked one) {
+    private ValidatedEpcisEvent checked(Unchecked one) {
         if (!one.fault().isEmpty()) {
             throw EpcisException.invalid(one.fault());
         }
         EpcisEvent event = EpcisEvent.of(one.text());
-        String broken = EventSchema.brokenRules(
+        String broken = EpcisEventSchema.brokenRules(
                 one.text().startsWith("<") ? event.json().toString() : one.text());
         if (!broken.isEmpty()) {
             throw EpcisException.invalid(broken);
         }
         if (event.declaresError()) {
             // the hash leaves the declaration out, and so would not notice an undeclared prefix in it
-            JsonToXml.convert(event);
+            EpcisXmlWriter.convert(event);
         }
         if (ExtensionNamespaces.namesRemoteContext(event)) {
             warnings.add(
-                    new EventFault(
+                    new EpcisEventFault(
                             0,
                             "epcis.remote-context",
                             "Remote contexts are not fetched. Declare prefixes in @context itself, or they are hashed as they stand."));
@@ -106,15 +106,15 @@ public final class EpcisDocument {
         identifiers += Stream.concat(EpcisEvent.EPC_FIELDS.stream(), EpcisEvent.CLASS_FIELDS.stream())
                 .mapToInt(field -> event.values(field).size())
                 .sum();
-        return ValidatedEvent.of(one.text(), event);
+        return ValidatedEpcisEvent.of(one.text(), event);
     }
 
     /** Those of valid form, by their place in the document, from 1. */
-    public Map<Integer, ValidatedEvent> events() {
+    public Map<Integer, ValidatedEpcisEvent> events() {
         return Collections.unmodifiableMap(events);
     }
     /** One for each other event. */
-    public List<EventFault> faults() {
+    public List<EpcisEventFault> faults() {
         return List.copyOf(faults);
     }
 
@@ -122,7 +122,7 @@ public final class EpcisDocument {
         return events.size() + faults.size();
     }
 
-    public List<EventFault> warnings() {
+    public List<EpcisEventFault> warnings() {
         return List.copyOf(warnings);
     }
 }

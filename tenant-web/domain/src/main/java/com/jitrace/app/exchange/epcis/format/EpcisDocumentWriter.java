@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  */
 public record EpcisDocumentWriter(EpcisSyntax syntax, boolean links, long now) {
     /** @param recordTime milliseconds since 1970 */
-    public record Dated(ValidatedEvent kept, long recordTime) {}
+    public record Dated(ValidatedEpcisEvent kept, long recordTime) {}
 
     private static final Pattern RECORD_TIME = Pattern.compile("</eventTime>(\\s*<recordTime[^<]*</recordTime>)?");
     /** Only an event of version 1.2 has these wrappers. */
@@ -31,7 +31,7 @@ public record EpcisDocumentWriter(EpcisSyntax syntax, boolean links, long now) {
             return xml(
                     "EPCISQueryDocument",
                     "epcis-query",
-                    "<epcis:QueryResults><queryName>" + JsonToXml.escaped(query) + "</queryName><resultsBody>"
+                    "<epcis:QueryResults><queryName>" + EpcisXmlWriter.escaped(query) + "</queryName><resultsBody>"
                             + xmlList(events) + "</resultsBody></epcis:QueryResults>");
         }
         return json(
@@ -78,7 +78,7 @@ public record EpcisDocumentWriter(EpcisSyntax syntax, boolean links, long now) {
     private String asXml(Dated event) {
         String text = event.kept().text();
         if (links || !text.startsWith("<") || WRAPPER.matcher(text).find()) {
-            return JsonToXml.convert(new EpcisEvent(asJson(event)));
+            return EpcisXmlWriter.convert(new EpcisEvent(asJson(event)));
         }
         String dated = RECORD_TIME
                 .matcher(text)

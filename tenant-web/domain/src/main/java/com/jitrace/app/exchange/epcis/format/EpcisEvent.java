@@ -38,7 +38,7 @@ public record EpcisEvent(JsonObject json) {
 
     /** Reads the text of an event as it is kept. */
     public static EpcisEvent of(String kept) {
-        return new EpcisEvent(kept.startsWith("<") ? XmlToJson.convert(kept) : JsonFactory.read(kept));
+        return new EpcisEvent(kept.startsWith("<") ? EpcisXmlToJson.convert(kept) : JsonFactory.read(kept));
     }
 
     /** All values at a path like "readPoint/id", through lists; "" is the event itself. */

@@ -39,16 +39,16 @@ public final class EpcisException extends RuntimeException {
     }
 
     private final Kind kind;
-    private final transient List<EventFault> faults;
+    private final transient List<EpcisEventFault> faults;
 
     public EpcisException(Kind kind, String detail) {
         this(kind, detail, List.of());
     }
 
-    public EpcisException(Kind kind, String detail, List<EventFault> faults) {
+    public EpcisException(Kind kind, String detail, List<EpcisEventFault> faults) {
         super(detail);
         this.kind = kind;
-        this.faults = faults.stream().limit(EventFault.LISTED_MAX).toList();
+        this.faults = faults.stream().limit(EpcisEventFault.LISTED_MAX).toList();
     }
 
     public static EpcisException invalid(String detail) {
@@ -67,7 +67,7 @@ public final class EpcisException extends RuntimeException {
         return String.valueOf(getMessage());
     }
 
-    public List<EventFault> faults() {
+    public List<EpcisEventFault> faults() {
         return faults;
     }
 }

@@ -172,7 +172,7 @@ final class JsonDocumentReader {
             case START_ARRAY -> array(path, depth);
             case VALUE_STRING -> quoted(parser.getString());
             case VALUE_NUMBER -> {
-                if (EventHash.number(parser.getString()).isEmpty()) {
+                if (EpcisEventHash.number(parser.getString()).isEmpty()) {
                     throw invalid("A number has more than 100 digits, or an exponent above 99");
                 }
                 yield parser.getString();

@@ -177,10 +177,10 @@ final class XmlDocumentReader extends XMLFilterImpl {
     private void writeStart(String name, Attributes attributes) {
         event.append('<').append(name);
         declared.forEach((prefix, uri) ->
-                event.append(JsonToXml.attribute(prefix.isEmpty() ? "xmlns" : "xmlns:" + prefix, uri)));
+                event.append(EpcisXmlWriter.attribute(prefix.isEmpty() ? "xmlns" : "xmlns:" + prefix, uri)));
         for (int at = 0; at < attributes.getLength(); at++) {
             limits.value(path.size());
-            event.append(JsonToXml.attribute(attributes.getQName(at), attributes.getValue(at)));
+            event.append(EpcisXmlWriter.attribute(attributes.getQName(at), attributes.getValue(at)));
         }
         event.append('>');
     }
@@ -225,7 +225,7 @@ final class XmlDocumentReader extends XMLFilterImpl {
     public void characters(char[] text, int start, int length) throws SAXException {
         super.characters(text, start, length);
         if (eventDepth > 0) {
-            event.append(JsonToXml.escaped(new String(text, start, length)));
+            event.append(EpcisXmlWriter.escaped(new String(text, start, length)));
         }
     }
 

@@ -3,7 +3,7 @@ package com.jitrace.app.exchange.epcis.history;
 import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.exchange.epcis.format.ExtensionNamespaces;
-import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
+import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.CodeRevealService.RevealedCodes;
@@ -101,7 +101,7 @@ final class RecordedEntryEvent {
      *
      * @param revealed the batches whose codes the reader may have
      */
-    ValidatedEvent event(CodeLookup codeLookup, Map<String, RevealedCodes> revealed) {
+    ValidatedEpcisEvent event(CodeLookup codeLookup, Map<String, RevealedCodes> revealed) {
         showsSerials &= serials().allMatch(range -> revealed.containsKey(range.ref()));
         Words words = Objects.requireNonNull(WORDS.get(head.act()));
         Instant at = Instant.ofEpochMilli(head.at());
@@ -134,7 +134,7 @@ final class RecordedEntryEvent {
             event.add("jitrace:author", EpcisEvent.PARTY_URN + head.author());
         }
         JsonObject json = event.build();
-        return ValidatedEvent.of(json.toString(), new EpcisEvent(json));
+        return ValidatedEpcisEvent.of(json.toString(), new EpcisEvent(json));
     }
 
     private void addGoods(

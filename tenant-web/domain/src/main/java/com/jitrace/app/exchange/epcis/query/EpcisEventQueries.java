@@ -28,7 +28,7 @@ final class EpcisEventQueries {
     /** @param characters 0 when the index shows that it does not match */
     private record Candidate(long id, long eventTime, int characters) {}
 
-    private final EventQuery query;
+    private final EpcisEventQuery query;
     private final Sql source;
     private final String id;
     private final Sql hasTerms;
@@ -36,7 +36,7 @@ final class EpcisEventQueries {
     private final Session session;
     private final EpcisEventRepository epcisEventRepository;
 
-    EpcisEventQueries(EpcisEventRepository epcisEventRepository, Session session, EventQuery query) {
+    EpcisEventQueries(EpcisEventRepository epcisEventRepository, Session session, EpcisEventQuery query) {
         this.epcisEventRepository = epcisEventRepository;
         this.session = session;
 
@@ -47,7 +47,7 @@ final class EpcisEventQueries {
         if (query.byEventId) {
             conditions.add(Sql.of("e.event_key IN (?)", query.eventKeys));
         }
-        Optional<EventQuery.Narrowing> rare = query.narrowings.stream()
+        Optional<EpcisEventQuery.Narrowing> rare = query.narrowings.stream()
                 .filter(one -> !query.byEventId
                         && Sql.of(
                                                 "SELECT COUNT(*) FROM (SELECT 1 FROM epcis_term WHERE ? LIMIT ?) found",
@@ -56,7 +56,7 @@ final class EpcisEventQueries {
                                         .number(session)
                                 < RARE_EVENTS_MAX)
                 .findFirst();
-        Optional<EventQuery.Narrowing> ordered = query.narrowings.stream()
+        Optional<EpcisEventQuery.Narrowing> ordered = query.narrowings.stream()
                 .filter(one -> one.single() && rare.isEmpty() && !query.byEventTime && !query.byEventId)
                 .findFirst();
         id = ordered.isPresent() ? "t.event" : "e.id";
@@ -73,7 +73,7 @@ final class EpcisEventQueries {
                 Stream.concat(
                                 Stream.of(Sql.of("TRUE")),
                                 query.narrowings.stream()
-                                        .filter(EventQuery.Narrowing::single)
+                                        .filter(EpcisEventQuery.Narrowing::single)
                                         .filter(one -> !Optional.of(one).equals(rare.or(() -> ordered)))
                                         .map(one -> Sql.of(
                                                 "(SELECT 1 FROM epcis_term o WHERE o.event = e.id AND ? LIMIT 1)",
@@ -84,7 +84,7 @@ final class EpcisEventQueries {
         query.recordedBefore.ifPresent(at -> conditions.add(Sql.of(id + " <= ?", epcisEventRepository.lastBefore(at))));
     }
 
-    private static Sql hasTerm(EventQuery.Narrowing narrowing) {
+    private static Sql hasTerm(EpcisEventQuery.Narrowing narrowing) {
         return Sql.joined(
                 " OR ",
                 narrowing.terms().stream()
@@ -92,7 +92,7 @@ final class EpcisEventQueries {
                         .toList());
     }
 
-    private static String index(EventQuery query) {
+    private static String index(EpcisEventQuery query) {
         if (query.byEventId) {
             return "epcis_event_key";
         }
@@ -186,7 +186,7 @@ final class EpcisEventQueries {
             this.session = session;
         }
 
-        EpcisEventQueries create(EventQuery query) {
+        EpcisEventQueries create(EpcisEventQuery query) {
             return new EpcisEventQueries(epcisEventRepository, session, query);
         }
     }

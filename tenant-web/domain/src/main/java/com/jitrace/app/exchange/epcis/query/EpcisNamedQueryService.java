@@ -28,9 +28,9 @@ public class EpcisNamedQueryService {
 
     public NamedQuery save(String name, JsonObject definition) {
         if (!name.matches("\\w[\\w.-]{0,99}")) {
-            throw EventQuery.wrong("The name of a query has 1 to 100 letters, digits, dots, hyphens and underscores.");
+            throw EpcisEventQuery.wrong("The name of a query has 1 to 100 letters, digits, dots, hyphens and underscores.");
         }
-        EventQuery unused = new EventQuery(EventQuery.parameters(definition), link -> List.of());
+        EpcisEventQuery unused = new EpcisEventQuery(EpcisEventQuery.parameters(definition), link -> List.of());
         return unitOfWork.inTransaction(() -> {
             List<String> names = epcisNamedQueryRepository.lockAll();
             if (names.contains(name) || names.size() >= QUERIES_MAX) {

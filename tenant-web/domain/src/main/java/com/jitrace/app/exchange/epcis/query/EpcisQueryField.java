@@ -53,7 +53,7 @@ record EpcisQueryField(Function<EpcisEvent, List<String>> values, Optional<Epcis
                 at(name.replace("EPCClass", "QuantityList/epcClass")).in(EpcisIndexedField.CLASS);
             case "anyEPCClass" ->
                 at(EpcisEvent.CLASS_FIELDS.toArray(String[]::new)).in(EpcisIndexedField.CLASS);
-            default -> throw EventQuery.wrong("MATCH_" + name + " is no parameter of a query.");
+            default -> throw EpcisEventQuery.wrong("MATCH_" + name + " is no parameter of a query.");
         };
     }
 
@@ -94,7 +94,7 @@ record EpcisQueryField(Function<EpcisEvent, List<String>> values, Optional<Epcis
                 || !(name.contains(":")
                         || (name.startsWith("SENSOR")
                                 && SENSOR.matcher(extension.group(3)).matches()))) {
-            throw EventQuery.wrong(
+            throw EpcisEventQuery.wrong(
                     name + " is no field of a query. Write an extension as prefix:name or namespace#name.");
         }
         return new EpcisQueryField(

@@ -54,7 +54,7 @@ public class EpcisQueryService {
      */
     public EventPage page(Map<String, List<String>> parameters, String token, int perPage) {
         OrganisationId self = teamService.leader().organisation();
-        EventQuery query = new EventQuery(parameters, link -> recordEventTask.entriesOf(self, link));
+        EpcisEventQuery query = new EpcisEventQuery(parameters, link -> recordEventTask.entriesOf(self, link));
         if (token.isEmpty()) {
             requireCurrent();
         }

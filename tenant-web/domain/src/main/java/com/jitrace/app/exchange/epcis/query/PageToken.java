@@ -17,7 +17,7 @@ public record PageToken(long id, long eventTime, long newest, int given) {
     static PageToken read(String text) {
         Matcher parts = FORM.matcher(text);
         if (!parts.matches()) {
-            throw EventQuery.wrong("Take the nextPageToken from the Link header of the page before.");
+            throw EpcisEventQuery.wrong("Take the nextPageToken from the Link header of the page before.");
         }
         return new PageToken(
                 Long.parseLong(parts.group(1)),

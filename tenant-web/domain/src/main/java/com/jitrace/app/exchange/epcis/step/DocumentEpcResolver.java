@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.epcis.step;
 
 import com.jitrace.app.exchange.epcis.format.Epc;
-import com.jitrace.app.exchange.epcis.format.EventFault;
+import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import java.util.HashMap;
@@ -22,7 +22,7 @@ final class DocumentEpcResolver {
     final Set<String> packed;
 
     /** Why the serials of a GTIN were not adopted. */
-    final Map<String, EventFault> notAdopted = new HashMap<>();
+    final Map<String, EpcisEventFault> notAdopted = new HashMap<>();
 
     private final Map<String, IssuedItem> items;
     private final Set<String> parents;

@@ -31,7 +31,7 @@ final class EpcisDocumentOutline {
         }
         if (counts) {
             times.put(place, event.time());
-            EventActMapping.of(event).filter(Act.RELEASE::equals).ifPresent(release -> commissioned.put(place, named));
+            EpcisActMapping.of(event).filter(Act.RELEASE::equals).ifPresent(release -> commissioned.put(place, named));
         }
     }
 

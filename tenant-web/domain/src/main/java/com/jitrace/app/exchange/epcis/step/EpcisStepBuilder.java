@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.epcis.step;
 
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
-import com.jitrace.app.exchange.epcis.format.EventFault;
+import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.lot.LotRepository;
@@ -25,16 +25,16 @@ final class EpcisStepBuilder {
     private static final long AHEAD_MILLIS_MAX = 300_000;
     private static final Pattern TRANSACTION = Pattern.compile("urn:epcglobal:cbv:bt:\\d{13}:(.*)");
 
-    private final EventMapping mapping;
+    private final EpcisEventMapping mapping;
     private final EpcisEvent event;
-    private final MappingContext context;
+    private final EpcisMappingContext context;
     private final DocumentPackingTracker units;
     private final DocumentPackingTracker.Contents named;
     private final Set<IssuedItem> items;
     private final IssuedItem first;
 
     /** @param items at any depth; at least one */
-    EpcisStepBuilder(EventMapping mapping, DocumentPackingTracker.Contents named, Set<IssuedItem> items) {
+    EpcisStepBuilder(EpcisEventMapping mapping, DocumentPackingTracker.Contents named, Set<IssuedItem> items) {
         this.mapping = mapping;
         this.event = mapping.event();
         this.context = mapping.context();
@@ -87,13 +87,13 @@ final class EpcisStepBuilder {
             plan(Act.SELL, named, "");
         } else if (unlisted.isPresent()) {
             context.plan()
-                    .hold(new EventHoldReason(
-                            new EventFault(
+                    .hold(new EpcisHoldReason(
+                            new EpcisEventFault(
                                     mapping.place(),
                                     "epcis.destination",
                                     "The brand has listed no partner with the GLN " + unlisted.get()
                                             + ". Have it listed under Sites, or record the shipment as a sale."),
-                            EventHoldReason.Cause.UNLISTED,
+                            EpcisHoldReason.Cause.UNLISTED,
                             unlisted.get(),
                             List.of()));
         } else if (parties.size() != 1) {
@@ -116,18 +116,18 @@ final class EpcisStepBuilder {
 
     /** False if the step is left out. */
     private boolean plan(Act kind, DocumentPackingTracker.Contents goods, String other) {
-        EventStep step = step(kind, goods, other);
+        EpcisEventStep step = step(kind, goods, other);
         if (isRepeated(step, goods)) {
             mapping.note(NoMovementReason.ALREADY_RECORDED);
             return false;
         }
-        Optional<EventFault> fault = fault(step, goods);
+        Optional<EpcisEventFault> fault = fault(step, goods);
         fault.ifPresentOrElse(why -> mapping.refuse(why.code(), why.detail()), () -> follow(step, goods));
         return fault.isEmpty();
     }
 
     /** Some systems tell of a shipment or receipt twice: as an object and as an aggregation. */
-    private boolean isRepeated(EventStep step, DocumentPackingTracker.Contents goods) {
+    private boolean isRepeated(EpcisEventStep step, DocumentPackingTracker.Contents goods) {
         return switch (step.kind()) {
             case PACK -> units.canUnpack(goods, step.other());
             case SHIP, RECEIVE ->
@@ -142,8 +142,8 @@ final class EpcisStepBuilder {
         };
     }
 
-    private EventStep step(Act kind, DocumentPackingTracker.Contents goods, String other) {
-        return new EventStep(
+    private EpcisEventStep step(Act kind, DocumentPackingTracker.Contents goods, String other) {
+        return new EpcisEventStep(
                 mapping.place(),
                 kind,
                 goods.items().stream().map(item -> item.code().value()).toList(),
@@ -156,7 +156,7 @@ final class EpcisStepBuilder {
                                 numbers("po").toList(),
                                 numbers("desadv").findFirst().orElse(""))
                         : DespatchAdvice.NONE,
-                kind == Act.RELEASE || (kind == Act.CORRECT && other.startsWith(EventStep.TO_LOT))
+                kind == Act.RELEASE || (kind == Act.CORRECT && other.startsWith(EpcisEventStep.TO_LOT))
                         ? event.masterData("itemExpirationDate")
                         : "",
                 event.declaresError() || (kind == Act.PACK && mapping.isLenient()) ? Map.of() : event.packValues(),
@@ -173,7 +173,7 @@ final class EpcisStepBuilder {
         });
     }
 
-    private Optional<EventFault> fault(EventStep step, DocumentPackingTracker.Contents goods) {
+    private Optional<EpcisEventFault> fault(EpcisEventStep step, DocumentPackingTracker.Contents goods) {
         Act kind = step.kind();
         long now = context.now();
         if (step.at() > now + AHEAD_MILLIS_MAX) {
@@ -205,12 +205,12 @@ final class EpcisStepBuilder {
         return Optional.empty();
     }
 
-    private Optional<EventFault> because(String code, String detail) {
-        return Optional.of(new EventFault(mapping.place(), code, detail));
+    private Optional<EpcisEventFault> because(String code, String detail) {
+        return Optional.of(new EpcisEventFault(mapping.place(), code, detail));
     }
 
     /** Adds the step, and lets later events meet the units as it leaves them. */
-    private void follow(EventStep step, DocumentPackingTracker.Contents goods) {
+    private void follow(EpcisEventStep step, DocumentPackingTracker.Contents goods) {
         if (step.where().isEmpty() && !(event.word("readPoint/id") + event.word("bizLocation/id")).isEmpty()) {
             mapping.warn("epcis.place", "The step has no place, because none of your sites has its GLN.");
         }

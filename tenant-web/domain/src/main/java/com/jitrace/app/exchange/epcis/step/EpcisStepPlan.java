@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.epcis.step;
 
-import com.jitrace.app.exchange.epcis.format.EventFault;
+import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.chain.entry.Act;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ public final class EpcisStepPlan {
     static final int ITEM_STEPS_MAX = 500_000;
 
     /** @param after the places of the events that had its goods last */
-    public record Planned(EventStep step, int wave, Set<Integer> after) {}
+    public record Planned(EpcisEventStep step, int wave, Set<Integer> after) {}
 
     /** Ends the mapping of an event, wherever in its units the limit is reached. */
     static final class TooManyItems extends RuntimeException {
@@ -27,9 +27,9 @@ public final class EpcisStepPlan {
     }
 
     private final List<Planned> steps = new ArrayList<>();
-    private final Map<Integer, EventHoldReason> holds = new TreeMap<>();
+    private final Map<Integer, EpcisHoldReason> holds = new TreeMap<>();
     private final List<String> adoptedBatches = new ArrayList<>();
-    private final List<EventFault> warnings = new ArrayList<>();
+    private final List<EpcisEventFault> warnings = new ArrayList<>();
     private final Map<IssuedItem, Planned> lastOfItems = new HashMap<>();
     private final Map<String, Planned> lastOfUnits = new HashMap<>();
     private final boolean allOrNothing;
@@ -45,7 +45,7 @@ public final class EpcisStepPlan {
         return steps;
     }
 
-    public List<EventHoldReason> holds() {
+    public List<EpcisHoldReason> holds() {
         return List.copyOf(holds.values());
     }
 
@@ -55,20 +55,20 @@ public final class EpcisStepPlan {
     }
 
     /** Replaces an earlier one of the event. */
-    void hold(EventHoldReason hold) {
+    void hold(EpcisHoldReason hold) {
         holds.put(hold.place(), hold);
     }
 
-    Optional<EventStep> lastStepOf(IssuedItem item) {
+    Optional<EpcisEventStep> lastStepOf(IssuedItem item) {
         return Optional.ofNullable(lastOfItems.get(item)).map(Planned::step);
     }
 
-    public List<EventFault> warnings() {
+    public List<EpcisEventFault> warnings() {
         return warnings;
     }
 
     /** For a whole submission, whose goods are not known here: all later steps wait for it. */
-    void correct(EventStep step) {
+    void correct(EpcisEventStep step) {
         steps.add(new Planned(step, 0, Set.of()));
         firstWave = 1;
     }
@@ -86,7 +86,7 @@ public final class EpcisStepPlan {
     }
 
     /** @param goods all that it moves, and its parent */
-    void add(EventStep step, DocumentPackingTracker.Contents goods) {
+    void add(EpcisEventStep step, DocumentPackingTracker.Contents goods) {
         List<Planned> before = goods.items().stream()
                 .map(lastOfItems::get)
                 .filter(Objects::nonNull)
@@ -95,9 +95,9 @@ public final class EpcisStepPlan {
         if (allOrNothing && !step.lenient()) {
             before.stream()
                     .map(Planned::step)
-                    .filter(earlier -> !EventActMapping.canFollow(step.kind(), earlier.kind()))
+                    .filter(earlier -> !EpcisActMapping.canFollow(step.kind(), earlier.kind()))
                     .findFirst()
-                    .ifPresent(earlier -> hold(EventHoldReason.refused(new EventFault(
+                    .ifPresent(earlier -> hold(EpcisHoldReason.refused(new EpcisEventFault(
                             step.place(),
                             "epcis.order",
                             "The step '" + step.kind().written() + "' cannot follow the step '"
@@ -122,7 +122,7 @@ public final class EpcisStepPlan {
         goods.units().forEach(unit -> lastOfUnits.put(unit, planned));
     }
 
-    private static boolean fillOneUnit(EventStep one, EventStep other) {
+    private static boolean fillOneUnit(EpcisEventStep one, EpcisEventStep other) {
         return one.kind() == Act.PACK && other.kind() == Act.PACK && one.other().equals(other.other());
     }
 }

@@ -1,8 +1,8 @@
 package com.jitrace.app.exchange.epcis.step;
 
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
-import com.jitrace.app.exchange.epcis.format.EventFault;
-import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
+import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
+import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
 import com.jitrace.app.exchange.epcis.store.CapturedEntryRepository;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
@@ -30,27 +30,27 @@ public class EpcisStepPlanner {
     private static final Duration CORRECTED_WITHIN = Duration.ofDays(7);
 
     private final UnitOfWork unitOfWork;
-    private final MappingContextFactory mappingContextFactory;
+    private final EpcisMappingContextFactory epcisMappingContextFactory;
     private final EpcisStepRecorder epcisStepRecorder;
-    private final EventSerialAdopter eventSerialAdopter;
-    private final EventWaypointRecorder eventWaypointRecorder;
+    private final EpcisSerialAdopter epcisSerialAdopter;
+    private final EpcisWaypointRecorder epcisWaypointRecorder;
     private final CapturedEntryRepository capturedEntryRepository;
     private final EpcisEventRepository epcisEventRepository;
 
     @Inject
     EpcisStepPlanner(
             UnitOfWork unitOfWork,
-            MappingContextFactory mappingContextFactory,
+            EpcisMappingContextFactory epcisMappingContextFactory,
             EpcisStepRecorder epcisStepRecorder,
-            EventSerialAdopter eventSerialAdopter,
-            EventWaypointRecorder eventWaypointRecorder,
+            EpcisSerialAdopter epcisSerialAdopter,
+            EpcisWaypointRecorder epcisWaypointRecorder,
             CapturedEntryRepository capturedEntryRepository,
             EpcisEventRepository epcisEventRepository) {
-        this.eventWaypointRecorder = eventWaypointRecorder;
+        this.epcisWaypointRecorder = epcisWaypointRecorder;
         this.unitOfWork = unitOfWork;
-        this.mappingContextFactory = mappingContextFactory;
+        this.epcisMappingContextFactory = epcisMappingContextFactory;
         this.epcisStepRecorder = epcisStepRecorder;
-        this.eventSerialAdopter = eventSerialAdopter;
+        this.epcisSerialAdopter = epcisSerialAdopter;
         this.capturedEntryRepository = capturedEntryRepository;
         this.epcisEventRepository = epcisEventRepository;
     }
@@ -59,21 +59,21 @@ public class EpcisStepPlanner {
      * @param events by their place in the document
      * @param allOrNothing whether the rules are asked about all steps in advance
      */
-    public EpcisStepPlan plan(Map<Integer, ValidatedEvent> events, CaptureBacklog backlog, boolean allOrNothing) {
+    public EpcisStepPlan plan(Map<Integer, ValidatedEpcisEvent> events, CaptureBacklog backlog, boolean allOrNothing) {
         Set<String> declaredWrong = Stream.concat(
                         backlog.declaredWrong().stream(),
                         events.values().stream()
-                                .filter(ValidatedEvent::declaresError)
-                                .map(ValidatedEvent::id))
+                                .filter(ValidatedEpcisEvent::declaresError)
+                                .map(ValidatedEpcisEvent::id))
                 .collect(Collectors.toSet());
         // each event is read twice, so that only one tree is in memory
         EpcisDocumentOutline outline = new EpcisDocumentOutline();
         events.forEach((place, event) -> outline.add(place, event.event(), !declaredWrong.contains(event.id())));
         EpcisStepPlan plan = new EpcisStepPlan(allOrNothing);
-        MappingContext context =
-                mappingContextFactory.open(unitOfWork.user().organisation(), plan, outline, unitOfWork.now());
+        EpcisMappingContext context =
+                epcisMappingContextFactory.open(unitOfWork.user().organisation(), plan, outline, unitOfWork.now());
         context.goods().unfilled.addAll(backlog.unfilledUnits());
-        eventSerialAdopter.adopt(events, outline, context);
+        epcisSerialAdopter.adopt(events, outline, context);
         if (!plan.adoptedBatches().isEmpty()) {
             return plan;
         }
@@ -85,16 +85,16 @@ public class EpcisStepPlanner {
                 plan.warnings().add(NoMovementReason.LOT_CORRECTED.of(place));
             } else if (event.declaresError()) {
                 declare(
-                        new EventMapping(place, event.event(), context, Optional.empty()),
-                        ValidatedEvent.key(event.id(), false),
+                        new EpcisEventMapping(place, event.event(), context, Optional.empty()),
+                        ValidatedEpcisEvent.key(event.id(), false),
                         backlog);
             } else if (declaredWrong.contains(event.id())) {
                 plan.warnings().add(NoMovementReason.DECLARED_WRONG.of(place));
             }
         });
         for (int place : outline.placesByTime()) {
-            ValidatedEvent event = Objects.requireNonNull(events.get(place));
-            EventMapping mapping = new EventMapping(
+            ValidatedEpcisEvent event = Objects.requireNonNull(events.get(place));
+            EpcisEventMapping mapping = new EpcisEventMapping(
                     place,
                     event.event(),
                     context,
@@ -109,7 +109,7 @@ public class EpcisStepPlanner {
         return plan;
     }
 
-    private List<ValidatedEvent> earlierDeclarations(MappingContext context, EpcisDocumentOutline outline) {
+    private List<ValidatedEpcisEvent> earlierDeclarations(EpcisMappingContext context, EpcisDocumentOutline outline) {
         return outline.commissioned.isEmpty()
                 ? List.of()
                 : unitOfWork.readDatabaseOf(
@@ -119,41 +119,41 @@ public class EpcisStepPlanner {
     }
 
     /** Stores the positions among these events, once the shipments of their document are recorded. Returns notes and warnings. */
-    public List<EventFault> addWaypoints(Map<Integer, ValidatedEvent> events) {
-        return eventWaypointRecorder.add(events);
+    public List<EpcisEventFault> addWaypoints(Map<Integer, ValidatedEpcisEvent> events) {
+        return epcisWaypointRecorder.add(events);
     }
 
     /** Whether the serials of these {@linkplain EpcisStepPlan#adoptedBatches batches} are found now. */
     public boolean areIssued(List<String> batches) {
-        return batches.stream().allMatch(eventSerialAdopter::isIssued);
+        return batches.stream().allMatch(epcisSerialAdopter::isIssued);
     }
 
     /** A fault that only follows from an earlier event is no error: its event waits for that one. */
     private void checkAll(EpcisStepPlan plan) {
-        Map<Integer, EventHoldReason> found = epcisStepRecorder.check(plan.steps());
+        Map<Integer, EpcisHoldReason> found = epcisStepRecorder.check(plan.steps());
         Set<Integer> held = plan.holds().stream()
                 .filter(hold -> hold.rest().isEmpty())
-                .map(EventHoldReason::place)
+                .map(EpcisHoldReason::place)
                 .collect(Collectors.toCollection(HashSet::new));
         for (EpcisStepPlan.Planned one : plan.steps()) {
-            EventHoldReason hold = found.get(one.step().place());
+            EpcisHoldReason hold = found.get(one.step().place());
             if (hold != null && held.add(hold.place())) {
                 plan.hold(
                         hold.refuses() && one.after().stream().anyMatch(held::contains)
-                                ? new EventHoldReason(hold.fault(), EventHoldReason.Cause.EARLIER_EVENT)
+                                ? new EpcisHoldReason(hold.fault(), EpcisHoldReason.Cause.EARLIER_EVENT)
                                 : hold);
             }
         }
     }
 
     /** @param key of the event that is declared wrong */
-    private void declare(EventMapping mapping, String key, CaptureBacklog backlog) {
-        MappingContext context = mapping.context();
+    private void declare(EpcisEventMapping mapping, String key, CaptureBacklog backlog) {
+        EpcisMappingContext context = mapping.context();
         Optional<String> alone =
                 unitOfWork.readDatabaseOf(context.self(), () -> capturedEntryRepository.soleSubmission(key));
         Optional<String> shared =
                 unitOfWork.readDatabaseOf(context.self(), () -> capturedEntryRepository.sharedSubmissions(key));
-        Act kind = EventActMapping.of(mapping.event()).orElse(Act.OBSERVE);
+        Act kind = EpcisActMapping.of(mapping.event()).orElse(Act.OBSERVE);
         if (alone.isEmpty() && shared.isEmpty() && backlog.rests().containsKey(key)) {
             mapping.note(NoMovementReason.DECLARED_WRONG);
         } else if (alone.isEmpty() && shared.isEmpty()) {
@@ -163,19 +163,19 @@ public class EpcisStepPlanner {
         } else if (kind == Act.PACK || kind == Act.UNPACK) {
             mapping.mapAs(kind == Act.PACK ? Act.UNPACK : Act.PACK, "");
         } else if (shared.isPresent()) {
-            mapping.mapAs(Act.CORRECT, EventStep.AMONG + shared.get());
+            mapping.mapAs(Act.CORRECT, EpcisEventStep.AMONG + shared.get());
         } else {
             correctWhole(mapping, alone.orElseThrow());
         }
     }
 
     /** It needs none of the goods, so it also works for a case that its sale has emptied. */
-    private static void correctWhole(EventMapping mapping, String submission) {
-        MappingContext context = mapping.context();
+    private static void correctWhole(EpcisEventMapping mapping, String submission) {
+        EpcisMappingContext context = mapping.context();
         DocumentPackingTracker.Contents named =
-                new EventEpcSorter(context.goods(), Act.CORRECT, mapping.event().epcs(EpcisEvent.EPC_FIELDS)).named;
+                new EpcClassifier(context.goods(), Act.CORRECT, mapping.event().epcs(EpcisEvent.EPC_FIELDS)).named;
         context.plan()
-                .correct(new EventStep(
+                .correct(new EpcisEventStep(
                         mapping.place(),
                         Act.CORRECT,
                         named.items().stream().map(item -> item.code().value()).toList(),

@@ -1,18 +1,18 @@
 package com.jitrace.app.exchange.epcis.step;
 
-import com.jitrace.app.exchange.epcis.format.EventFault;
+import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.movement.CheckedSteps;
+import com.jitrace.app.goods.movement.ValidatedSteps;
 import com.jitrace.app.goods.movement.MovementRoles;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.CorrectGoods;
-import com.jitrace.app.goods.movement.command.CorrectRecord;
+import com.jitrace.app.goods.movement.command.CorrectGoodsCommand;
+import com.jitrace.app.goods.movement.command.CorrectRecordCommand;
 import com.jitrace.app.goods.movement.command.MovementCommand;
 import com.jitrace.app.goods.movement.command.NameLotCommand;
 import com.jitrace.app.goods.movement.step.EventTime;
-import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
@@ -50,8 +50,8 @@ public class EpcisStepRecorder {
      *
      * @param warnings of packs
      */
-    public record Attempt(List<Long> submissions, List<EventHoldReason> holds, List<EventFault> warnings) {
-        static Attempt refused(List<EventHoldReason> holds) {
+    public record Attempt(List<Long> submissions, List<EpcisHoldReason> holds, List<EpcisEventFault> warnings) {
+        static Attempt refused(List<EpcisHoldReason> holds) {
             return new Attempt(List.of(), holds, List.of());
         }
     }
@@ -83,11 +83,11 @@ public class EpcisStepRecorder {
     }
 
     /** Divides a wave into what is recorded together. Work at the bench comes first, because not all of it can be checked in advance. */
-    public List<List<EventStep>> groups(List<EventStep> wave) {
+    public List<List<EpcisEventStep>> groups(List<EpcisEventStep> wave) {
         return List.copyOf(wave.stream()
-                .sorted(Comparator.comparing(step -> !EventActMapping.isAtBench(step.kind())))
+                .sorted(Comparator.comparing(step -> !EpcisActMapping.isAtBench(step.kind())))
                 .collect(Collectors.groupingBy(
-                        step -> EventActMapping.isRecordedAlone(step.kind())
+                        step -> EpcisActMapping.isRecordedAlone(step.kind())
                                 ? String.valueOf(step.place())
                                 : step.kind().name(),
                         LinkedHashMap::new,
@@ -95,31 +95,31 @@ public class EpcisStepRecorder {
                 .values());
     }
 
-    private boolean isAllowed(EventStep step) {
+    private boolean isAllowed(EpcisEventStep step) {
         return movementRoles.allow(step.kind());
     }
 
-    private static EventHoldReason notAllowed(EventStep step) {
-        return new EventHoldReason(
-                new EventFault(
+    private static EpcisHoldReason notAllowed(EpcisEventStep step) {
+        return new EpcisHoldReason(
+                new EpcisEventFault(
                         step.place(),
                         "epcis.not-allowed",
                         "Your account may not record the step '" + step.kind().written() + "'."),
                 otherwise(step));
     }
 
-    private static EventHoldReason.Cause otherwise(EventStep step) {
-        return step.lenient() ? EventHoldReason.Cause.PERSON : EventHoldReason.Cause.REFUSED;
+    private static EpcisHoldReason.Cause otherwise(EpcisEventStep step) {
+        return step.lenient() ? EpcisHoldReason.Cause.PERSON : EpcisHoldReason.Cause.REFUSED;
     }
 
-    private EventHoldReason hold(EventStep step, MovementRefusal refusal) {
+    private EpcisHoldReason hold(EpcisEventStep step, MovementRefusal refusal) {
         return isEarly(refusal)
-                ? new EventHoldReason(
+                ? new EpcisHoldReason(
                         step.fault(refusal),
-                        EventHoldReason.Cause.EARLIER_EVENT,
+                        EpcisHoldReason.Cause.EARLIER_EVENT,
                         step.kind() == Act.PACK ? step.other() : "",
                         List.of())
-                : new EventHoldReason(step.fault(refusal), otherwise(step));
+                : new EpcisHoldReason(step.fault(refusal), otherwise(step));
     }
 
     /** Goods that the sender has had and given away are not waited for: the event would move them when they come back. */
@@ -140,14 +140,14 @@ public class EpcisStepRecorder {
                     default -> false;
                 })
                 .orElseGet(() ->
-                        Set.of("capture.unknown-unit", CorrectGoods.NO_SHIPMENT).contains(refusal.code()));
+                        Set.of("capture.unknown-unit", CorrectGoodsCommand.NO_SHIPMENT).contains(refusal.code()));
     }
 
     /** Checks all steps of a document as one list; the holds by the place of their event. */
-    Map<Integer, EventHoldReason> check(List<EpcisStepPlan.Planned> document) {
+    Map<Integer, EpcisHoldReason> check(List<EpcisStepPlan.Planned> document) {
         Map<Act, Boolean> acts = new EnumMap<>(Act.class);
-        Predicate<EventStep> isAllowed = step -> acts.computeIfAbsent(step.kind(), act -> isAllowed(step));
-        List<EventStep> allowed = document.stream()
+        Predicate<EpcisEventStep> isAllowed = step -> acts.computeIfAbsent(step.kind(), act -> isAllowed(step));
+        List<EpcisEventStep> allowed = document.stream()
                 .sorted(Comparator.comparingInt(EpcisStepPlan.Planned::wave)
                         .thenComparing(one -> one.step().kind()))
                 .map(EpcisStepPlan.Planned::step)
@@ -164,26 +164,26 @@ public class EpcisStepRecorder {
                                 ? Stream.empty()
                                 : refused(allowed, ReleaseEventJoiner.check(steps(allowed), movementService::check))
                                         .stream())
-                .collect(Collectors.toMap(EventHoldReason::place, hold -> hold, (first, later) -> first));
+                .collect(Collectors.toMap(EpcisHoldReason::place, hold -> hold, (first, later) -> first));
     }
 
-    private Stream<EventHoldReason> againstAssembly(EventStep step) {
+    private Stream<EpcisHoldReason> againstAssembly(EpcisEventStep step) {
         return assemblyService.compare(scanned(step), false).refusals().stream()
                 .limit(1)
                 .map(refusal -> hold(step, refusal));
     }
 
-    /** The submissions are written by its last transaction, which a caller can hold open with a {@link com.jitrace.app.organisation.tenancy.LateCommit}. */
-    public Attempt record(List<EventStep> group) {
-        EventStep first = group.getFirst();
+    /** The submissions are written by its last transaction, which a caller can hold open with a {@link com.jitrace.app.organisation.tenancy.DeferredCommit}. */
+    public Attempt record(List<EpcisEventStep> group) {
+        EpcisEventStep first = group.getFirst();
         if (!isAllowed(first)) {
             return Attempt.refused(
                     group.stream().map(EpcisStepRecorder::notAllowed).toList());
         }
-        if (EventActMapping.isRecordedAlone(first.kind())) {
+        if (EpcisActMapping.isRecordedAlone(first.kind())) {
             return attempt(group, recordAlone(first), waiting -> Map.of(first.place(), waiting.findings()));
         }
-        CheckedSteps checked = ReleaseEventJoiner.check(steps(group), movementService::check);
+        ValidatedSteps checked = ReleaseEventJoiner.check(steps(group), movementService::check);
         return checked.refused().isEmpty()
                 ? attempt(
                         group,
@@ -192,7 +192,7 @@ public class EpcisStepRecorder {
                 : Attempt.refused(refused(group, checked));
     }
 
-    private RecordingResult recordAlone(EventStep step) {
+    private RecordingResult recordAlone(EpcisEventStep step) {
         return switch (step.kind()) {
             case ASSEMBLE -> assemblyService.assemble(scanned(step), false, step.where());
             case DISASSEMBLE -> assemblyService.takeOut(scanned(step), step.where());
@@ -202,7 +202,7 @@ public class EpcisStepRecorder {
     }
 
     private Attempt attempt(
-            List<EventStep> group,
+            List<EpcisEventStep> group,
             RecordingResult recorded,
             Function<RecordingResult.Waiting, Map<Integer, List<PackFinding>>> findings) {
         return switch (recorded) {
@@ -215,35 +215,35 @@ public class EpcisStepRecorder {
         };
     }
 
-    private static List<EventFault> warnings(Map<Integer, List<PackFinding>> findings) {
-        List<EventFault> warnings = new ArrayList<>();
+    private static List<EpcisEventFault> warnings(Map<Integer, List<PackFinding>> findings) {
+        List<EpcisEventFault> warnings = new ArrayList<>();
         findings.forEach((place, found) -> found.forEach(
-                one -> warnings.add(new EventFault(place, one.code(), one.text().english()))));
+                one -> warnings.add(new EpcisEventFault(place, one.code(), one.text().english()))));
         return warnings;
     }
 
-    private List<EventHoldReason> refused(List<EventStep> steps, CheckedSteps checked) {
-        Map<Integer, CheckedSteps.RefusedStep> refused = checked.refusals();
+    private List<EpcisHoldReason> refused(List<EpcisEventStep> steps, ValidatedSteps checked) {
+        Map<Integer, ValidatedSteps.RefusedStep> refused = checked.refusals();
         return steps.stream()
-                .filter(step -> !EventActMapping.isRecordedAlone(step.kind()))
+                .filter(step -> !EpcisActMapping.isRecordedAlone(step.kind()))
                 .flatMap(step -> Stream.ofNullable(refused.get(step.place())).map(why -> hold(step, why.refusal())))
                 .toList();
     }
 
-    private static AssemblyService.Scanned scanned(EventStep step) {
+    private static AssemblyService.Scanned scanned(EpcisEventStep step) {
         return new AssemblyService.Scanned(step.other(), step.names(), List.of());
     }
 
-    private MovementCommand correction(EventStep step) {
-        if (step.other().startsWith(EventStep.TO_LOT)) {
+    private MovementCommand correction(EpcisEventStep step) {
+        if (step.other().startsWith(EpcisEventStep.TO_LOT)) {
             return new NameLotCommand(
                     new GoodsSelection.Found(List.copyOf(items(List.of(step)).values()), List.of()),
-                    step.other().substring(EventStep.TO_LOT.length()),
+                    step.other().substring(EpcisEventStep.TO_LOT.length()),
                     step.days());
-        } else if (!step.other().isEmpty() && !step.other().startsWith(EventStep.AMONG)) {
-            return new CorrectRecord(Long.parseLong(step.other()), step.where());
+        } else if (!step.other().isEmpty() && !step.other().startsWith(EpcisEventStep.AMONG)) {
+            return new CorrectRecordCommand(Long.parseLong(step.other()), step.where());
         }
-        return new CorrectGoods(
+        return new CorrectGoodsCommand(
                 new GoodsSelection.Found(List.copyOf(items(List.of(step)).values()), step.units()),
                 Stream.of(step.other().split(" ", -1))
                         .skip(1)
@@ -253,13 +253,13 @@ public class EpcisStepRecorder {
                 step.where());
     }
 
-    private List<Step> steps(List<EventStep> events) {
+    private List<MovementStep> steps(List<EpcisEventStep> events) {
         long now = unitOfWork.now();
         Map<Code, IssuedItem> items = items(events);
         Map<Long, Long> lastOfMinute = events.stream()
-                .collect(Collectors.toMap(step -> step.at() / JOINED_WITHIN_MILLIS, EventStep::at, Math::max));
-        List<Step> steps = new ArrayList<>();
-        for (EventStep event : events) {
+                .collect(Collectors.toMap(step -> step.at() / JOINED_WITHIN_MILLIS, EpcisEventStep::at, Math::max));
+        List<MovementStep> steps = new ArrayList<>();
+        for (EpcisEventStep event : events) {
             Optional<Long> at = Optional.ofNullable(lastOfMinute.get(event.at() / JOINED_WITHIN_MILLIS))
                     .filter(time -> EventTime.isRecent(time, now));
             List<IssuedItem> named = event.allCodes()
@@ -271,7 +271,7 @@ public class EpcisStepRecorder {
                             .collect(Collectors.groupingBy(IssuedItem::productId))
                             .values()
                     : List.of(named);
-            parts.forEach(some -> steps.add(new Step(
+            parts.forEach(some -> steps.add(new MovementStep(
                     event.place(),
                     event.action(),
                     new GoodsSelection.Found(some, event.units()),
@@ -282,14 +282,14 @@ public class EpcisStepRecorder {
         return steps;
     }
 
-    private Map<Code, IssuedItem> items(List<EventStep> steps) {
+    private Map<Code, IssuedItem> items(List<EpcisEventStep> steps) {
         return visibleCodeReader.locate(
                 unitOfWork.user().organisation(),
-                steps.stream().flatMap(EventStep::allCodes).toList());
+                steps.stream().flatMap(EpcisEventStep::allCodes).toList());
     }
 
     /** The steps of which these certified entries moved any goods. */
-    public List<EventStep> movedBy(List<EventStep> steps, List<String> entries) {
+    public List<EpcisEventStep> movedBy(List<EpcisEventStep> steps, List<String> entries) {
         Map<Code, IssuedItem> items = items(steps);
         return unitOfWork.inTransaction(() -> {
             Map<String, BitSet> moved = new HashMap<>();

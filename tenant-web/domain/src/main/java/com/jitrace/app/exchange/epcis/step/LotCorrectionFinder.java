@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.epcis.step;
 
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
-import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
+import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -23,8 +23,8 @@ import java.util.stream.Stream;
  * they are, as in the console; their release is not taken back.
  */
 final class LotCorrectionFinder {
-    private final MappingContext context;
-    private final Map<Integer, ValidatedEvent> events;
+    private final EpcisMappingContext context;
+    private final Map<Integer, ValidatedEpcisEvent> events;
 
     /** The place of the event that commissions each item, among those that are not declared wrong. */
     private final Map<IssuedItem, Integer> commissionings = new HashMap<>();
@@ -36,13 +36,13 @@ final class LotCorrectionFinder {
 
     /** @param earlier the declarations of earlier documents */
     LotCorrectionFinder(
-            MappingContext context,
-            Map<Integer, ValidatedEvent> events,
+            EpcisMappingContext context,
+            Map<Integer, ValidatedEpcisEvent> events,
             EpcisDocumentOutline outline,
-            List<ValidatedEvent> earlier) {
+            List<ValidatedEpcisEvent> earlier) {
         this.context = context;
         this.events = events;
-        if (earlier.isEmpty() && events.values().stream().noneMatch(ValidatedEvent::declaresError)) {
+        if (earlier.isEmpty() && events.values().stream().noneMatch(ValidatedEpcisEvent::declaresError)) {
             return;
         }
         outline.commissioned.forEach((place, epcs) -> items(epcs).forEach(item -> commissionings.put(item, place)));
@@ -56,7 +56,7 @@ final class LotCorrectionFinder {
 
     private boolean answer(EpcisEvent wrong, boolean inThisDocument) {
         Set<IssuedItem> items = items(wrong);
-        if (!EventActMapping.of(wrong).equals(Optional.of(Act.RELEASE))
+        if (!EpcisActMapping.of(wrong).equals(Optional.of(Act.RELEASE))
                 || items.isEmpty()
                 || (inThisDocument && !commissionings.keySet().containsAll(items))) {
             return false;
@@ -65,7 +65,7 @@ final class LotCorrectionFinder {
         for (int place : items.stream()
                 .flatMap(item -> Stream.ofNullable(commissionings.get(item)))
                 .collect(Collectors.toSet())) {
-            ValidatedEvent kept = Objects.requireNonNull(events.get(place));
+            ValidatedEpcisEvent kept = Objects.requireNonNull(events.get(place));
             EpcisEvent right = kept.event();
             boolean belongs = inThisDocument
                     || right.time() == wrong.time()
@@ -96,14 +96,14 @@ final class LotCorrectionFinder {
     }
 
     /** Plans a corrective event; false for any other. */
-    boolean map(EventMapping mapping) {
+    boolean map(EpcisEventMapping mapping) {
         Boolean changes = corrective.get(mapping.place());
         if (changes == null) {
             return false;
         } else if (changes) {
             Set<IssuedItem> items = items(mapping.event());
             new EpcisStepBuilder(mapping, new DocumentPackingTracker.Contents(items, Set.of()), items)
-                    .add(Act.CORRECT, EventStep.TO_LOT + lot(mapping.event()));
+                    .add(Act.CORRECT, EpcisEventStep.TO_LOT + lot(mapping.event()));
         } else {
             mapping.note(NoMovementReason.ALREADY_RECORDED);
         }

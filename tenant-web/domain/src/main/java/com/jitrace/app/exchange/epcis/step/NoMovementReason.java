@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.epcis.step;
 
-import com.jitrace.app.exchange.epcis.format.EventFault;
+import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import java.util.Locale;
 
 /** Ordinary reasons for which an event moves nothing. They are notes of its capture, not warnings. */
@@ -23,7 +23,7 @@ public enum NoMovementReason {
         this.reason = reason;
     }
 
-    public EventFault of(int place) {
-        return new EventFault(place, PREFIX + name().toLowerCase(Locale.ROOT).replace('_', '-'), reason);
+    public EpcisEventFault of(int place) {
+        return new EpcisEventFault(place, PREFIX + name().toLowerCase(Locale.ROOT).replace('_', '-'), reason);
     }
 }

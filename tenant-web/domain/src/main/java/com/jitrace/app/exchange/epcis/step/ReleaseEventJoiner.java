@@ -1,8 +1,8 @@
 package com.jitrace.app.exchange.epcis.step;
 
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.movement.CheckedSteps;
-import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.ValidatedSteps;
+import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.chain.entry.Act;
 import java.util.ArrayList;
@@ -13,17 +13,17 @@ import java.util.function.Function;
 
 /** Lines commission each item in an event of its own. The rules judge such events much faster as one step. */
 final class ReleaseEventJoiner {
-    private final List<Step> steps = new ArrayList<>();
+    private final List<MovementStep> steps = new ArrayList<>();
     private final Set<IssuedItem> items = new LinkedHashSet<>();
 
     private ReleaseEventJoiner() {}
 
     /** Refusals and findings must name their event, so the steps are checked one by one if there are any. */
-    static CheckedSteps check(List<Step> single, Function<List<Step>, CheckedSteps> rules) {
+    static ValidatedSteps check(List<MovementStep> single, Function<List<MovementStep>, ValidatedSteps> rules) {
         ReleaseEventJoiner joined = new ReleaseEventJoiner();
         single.forEach(joined::add);
         joined.closeLast();
-        CheckedSteps checked = rules.apply(joined.steps);
+        ValidatedSteps checked = rules.apply(joined.steps);
         return joined.steps.size() == single.size()
                         || (checked.refused().isEmpty()
                                 && checked.findingsByRow().isEmpty())
@@ -31,7 +31,7 @@ final class ReleaseEventJoiner {
                 : rules.apply(single);
     }
 
-    private void add(Step step) {
+    private void add(MovementStep step) {
         List<IssuedItem> released = step.act() == Act.RELEASE
                         && step.goods() instanceof GoodsSelection.Found found
                         && found.units().isEmpty()
@@ -44,8 +44,8 @@ final class ReleaseEventJoiner {
         items.addAll(released);
     }
 
-    private boolean continuesLast(Step step, List<IssuedItem> released) {
-        Step last = steps.getLast();
+    private boolean continuesLast(MovementStep step, List<IssuedItem> released) {
+        MovementStep last = steps.getLast();
         String product = items.iterator().next().productId();
         return step.action().equals(last.action())
                 && step.where().equals(last.where())
@@ -56,8 +56,8 @@ final class ReleaseEventJoiner {
 
     private void closeLast() {
         if (!items.isEmpty()) {
-            Step last = steps.removeLast();
-            steps.add(new Step(
+            MovementStep last = steps.removeLast();
+            steps.add(new MovementStep(
                     last.row(),
                     last.action(),
                     new GoodsSelection.Found(List.copyOf(items), List.of()),

@@ -2,7 +2,7 @@ package com.jitrace.app.exchange.epcis.store;
 
 import com.jitrace.app.exchange.epcis.format.EpcisDocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
-import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
+import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.EntryFeedQueries;
 import jakarta.enterprise.context.Dependent;
@@ -26,9 +26,9 @@ public class EpcisEventRepository {
     private static final int KEYS_PER_QUERY_MAX = 500;
 
     /** @param leaf log index of the entry that it was made from; 0 for a captured event */
-    public record NewEvent(ValidatedEvent kept, long leaf) {}
+    public record NewEvent(ValidatedEpcisEvent kept, long leaf) {}
 
-    public record Row(long id, ValidatedEvent kept, long recordTime, long leaf) {
+    public record Row(long id, ValidatedEpcisEvent kept, long recordTime, long leaf) {
         public EpcisDocumentWriter.Dated dated() {
             return new EpcisDocumentWriter.Dated(kept, recordTime);
         }
@@ -43,8 +43,8 @@ public class EpcisEventRepository {
         this.largeRowInsertRepository = largeRowInsertRepository;
     }
 
-    public static ValidatedEvent kept(ResultSet row) throws SQLException {
-        return new ValidatedEvent(
+    public static ValidatedEpcisEvent kept(ResultSet row) throws SQLException {
+        return new ValidatedEpcisEvent(
                 row.getString("body"),
                 row.getString("event_id"),
                 row.getString("hash"),
@@ -69,7 +69,7 @@ public class EpcisEventRepository {
         List<List<Object>> terms = new ArrayList<>();
         for (NewEvent one : events) {
             long id = first + rows.size();
-            ValidatedEvent kept = one.kept();
+            ValidatedEpcisEvent kept = one.kept();
             EpcisEvent event = kept.event();
             rows.add(List.of(
                     kept.text(),
@@ -116,7 +116,7 @@ public class EpcisEventRepository {
     }
 
     /** The newest error declarations of events with this business step that were recorded since this time. */
-    public List<ValidatedEvent> declarations(String bizStep, long since, int max) {
+    public List<ValidatedEpcisEvent> declarations(String bizStep, long since, int max) {
         return Sql.of(
                         "SELECT " + KEPT_COLUMNS + " FROM epcis_term w JOIN epcis_event e ON e.id = w.event"
                                 + " JOIN epcis_term s ON s.term = ? AND s.event = w.event"
@@ -144,7 +144,7 @@ public class EpcisEventRepository {
     /** The event with this eventID, and its error declaration. */
     public List<Row> withId(String eventId) {
         return where(Sql.of(
-                "event_key IN (?)", List.of(ValidatedEvent.key(eventId, false), ValidatedEvent.key(eventId, true))));
+                "event_key IN (?)", List.of(ValidatedEpcisEvent.key(eventId, false), ValidatedEpcisEvent.key(eventId, true))));
     }
 
     public List<Row> withIds(List<Long> ids) {

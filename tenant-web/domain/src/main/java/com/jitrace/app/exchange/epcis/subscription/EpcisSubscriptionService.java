@@ -3,7 +3,7 @@ package com.jitrace.app.exchange.epcis.subscription;
 import com.jitrace.app.exchange.epcis.format.EpcisException;
 import com.jitrace.app.exchange.epcis.query.EpcisNamedQueryRepository;
 import com.jitrace.app.exchange.epcis.query.EpcisQueryService;
-import com.jitrace.app.exchange.epcis.query.EventQuery;
+import com.jitrace.app.exchange.epcis.query.EpcisEventQuery;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
@@ -74,7 +74,7 @@ public class EpcisSubscriptionService {
         long due =
                 schedule.map(times -> new SubscriptionSchedule(times).next(now)).orElse(0L);
         String initial = request.getString("initialRecordTime", "");
-        long from = initial.isEmpty() ? Long.MAX_VALUE : EventQuery.time(initial);
+        long from = initial.isEmpty() ? Long.MAX_VALUE : EpcisEventQuery.time(initial);
         String url = request.getString("dest", "");
         endpoints.check(url);
         epcisQueryService.requireCurrent();

@@ -2,8 +2,8 @@ package com.jitrace.app.exchange.epcis.subscription;
 
 import com.jitrace.app.exchange.epcis.format.EpcisDocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisSyntax;
-import com.jitrace.app.exchange.epcis.query.EventQuery;
-import com.jitrace.app.exchange.epcis.query.NewEventFinder;
+import com.jitrace.app.exchange.epcis.query.EpcisEventQuery;
+import com.jitrace.app.exchange.epcis.query.NewEpcisEventFinder;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -18,18 +18,18 @@ import java.util.List;
 class SubscriptionTask implements EpcisTask {
     private static final Duration PAUSE = Duration.ofMinutes(5);
     private final UnitOfWork unitOfWork;
-    private final NewEventFinder newEventFinder;
+    private final NewEpcisEventFinder newEpcisEventFinder;
     private final SubscriptionEndpoints endpoints;
     private final EpcisSubscriptionRepository epcisSubscriptionRepository;
 
     @Inject
     SubscriptionTask(
             UnitOfWork unitOfWork,
-            NewEventFinder newEventFinder,
+            NewEpcisEventFinder newEpcisEventFinder,
             SubscriptionEndpoints endpoints,
             EpcisSubscriptionRepository epcisSubscriptionRepository) {
         this.unitOfWork = unitOfWork;
-        this.newEventFinder = newEventFinder;
+        this.newEpcisEventFinder = newEpcisEventFinder;
         this.endpoints = endpoints;
         this.epcisSubscriptionRepository = epcisSubscriptionRepository;
     }
@@ -39,8 +39,8 @@ class SubscriptionTask implements EpcisTask {
         List<EpcisSubscriptionRepository.Due> all =
                 unitOfWork.readDatabaseOf(organisation, () -> epcisSubscriptionRepository.due(unitOfWork.now()));
         for (EpcisSubscriptionRepository.Due due : all) {
-            NewEventFinder.Found found =
-                    newEventFinder.after(organisation, due.cursor(), EventQuery.parameters(due.query()));
+            NewEpcisEventFinder.Found found =
+                    newEpcisEventFinder.after(organisation, due.cursor(), EpcisEventQuery.parameters(due.query()));
             unitOfWork.inDatabaseOf(organisation, () -> serve(organisation, due, found));
         }
         return all.isEmpty() ? Progress.IDLE : Progress.ADVANCED;
@@ -48,13 +48,13 @@ class SubscriptionTask implements EpcisTask {
 
     /** False when another web node was faster. */
     private boolean serve(
-            OrganisationId organisation, EpcisSubscriptionRepository.Due due, NewEventFinder.Found found) {
+            OrganisationId organisation, EpcisSubscriptionRepository.Due due, NewEpcisEventFinder.Found found) {
         if (!epcisSubscriptionRepository.lockIfUnchanged(due)) {
             return false;
         }
         long now = unitOfWork.now();
-        long from = EventQuery.time(due.definition().getString("initialRecordTime"));
-        boolean beginsLater = from > EventQuery.time(due.definition().getString("createdAt"));
+        long from = EpcisEventQuery.time(due.definition().getString("initialRecordTime"));
+        boolean beginsLater = from > EpcisEventQuery.time(due.definition().getString("createdAt"));
         List<EpcisDocumentWriter.Dated> events = found.events().stream()
                 .filter(one -> !beginsLater || one.recordTime() >= from)
                 .toList();

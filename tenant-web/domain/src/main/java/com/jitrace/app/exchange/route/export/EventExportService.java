@@ -2,7 +2,7 @@ package com.jitrace.app.exchange.route.export;
 
 import com.jitrace.app.exchange.epcis.format.EpcisDocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisSyntax;
-import com.jitrace.app.exchange.epcis.query.NewEventFinder;
+import com.jitrace.app.exchange.epcis.query.NewEpcisEventFinder;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -17,16 +17,16 @@ import java.util.Optional;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class EventExportService {
     private final UnitOfWork unitOfWork;
-    private final NewEventFinder newEventFinder;
+    private final NewEpcisEventFinder newEpcisEventFinder;
 
     @Inject
-    EventExportService(UnitOfWork unitOfWork, NewEventFinder newEventFinder) {
+    EventExportService(UnitOfWork unitOfWork, NewEpcisEventFinder newEpcisEventFinder) {
         this.unitOfWork = unitOfWork;
-        this.newEventFinder = newEventFinder;
+        this.newEpcisEventFinder = newEpcisEventFinder;
     }
 
     Optional<OutgoingFile.Next> after(String cursor, String format) {
-        NewEventFinder.Found found = newEventFinder.after(
+        NewEpcisEventFinder.Found found = newEpcisEventFinder.after(
                 unitOfWork.user().organisation(), cursor.isEmpty() ? 0 : Long.parseLong(cursor), Map.of());
         if (found.events().isEmpty()) {
             return Optional.empty();

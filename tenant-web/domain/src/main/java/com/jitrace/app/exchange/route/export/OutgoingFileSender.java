@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.route.export;
 
 import com.jitrace.app.exchange.route.DocumentResult;
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.RouteDocument;
 import com.jitrace.app.exchange.route.RouteException;
 import com.jitrace.app.exchange.route.RouteJson;
@@ -58,7 +58,7 @@ public class OutgoingFileSender {
     }
 
     /** Returns whether more may be waiting. It opens the place in any case, so that a wrong address shows before there is something to send. */
-    public boolean sendNext(Route route, RouteKind kind) {
+    public boolean sendNext(IntegrationRoute route, RouteKind kind) {
         Optional<OutgoingFile> left = unitOfWork.inTransaction(() -> routeFileRepository.undelivered(route));
         ExportProgress progress = route.state().progress().isEmpty()
                 ? new ExportProgress(0, "")
@@ -88,7 +88,7 @@ public class OutgoingFileSender {
         return true;
     }
 
-    private OutgoingFile keep(Route route, OutgoingFile.Next next, long last) {
+    private OutgoingFile keep(IntegrationRoute route, OutgoingFile.Next next, long last) {
         return unitOfWork.inTransaction(() -> {
             long number = routeRepository.fileNumberAfter(route.id(), last);
             // the route's id keeps apart the files of two routes to one folder
@@ -102,7 +102,7 @@ public class OutgoingFileSender {
         });
     }
 
-    private Optional<OutgoingFile.Next> next(Route route, RouteKind kind, String cursor) {
+    private Optional<OutgoingFile.Next> next(IntegrationRoute route, RouteKind kind, String cursor) {
         String format = route.setting("format");
         if (kind.work() == RouteKind.Work.TABLES_OUT) {
             return route.setting("table").equals("stock")
@@ -112,7 +112,7 @@ public class OutgoingFileSender {
         return eventExportService.after(cursor, format);
     }
 
-    private void noteSent(Route route, OutgoingFile file) {
+    private void noteSent(IntegrationRoute route, OutgoingFile file) {
         String id = route.receiptId(file.name());
         unitOfWork.inTransaction(() -> {
             routeRepository.lock(route.id());

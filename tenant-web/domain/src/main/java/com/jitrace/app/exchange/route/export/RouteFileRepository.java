@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.route.export;
 
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -23,7 +23,7 @@ class RouteFileRepository {
         this.session = session;
     }
 
-    Optional<OutgoingFile> undelivered(Route route) {
+    Optional<OutgoingFile> undelivered(IntegrationRoute route) {
         return Sql.of("SELECT name, count, content FROM route_file WHERE route_id = ?", route.id())
                 .list(
                         session,
@@ -33,7 +33,7 @@ class RouteFileRepository {
                 .findFirst();
     }
 
-    void keep(OutgoingFile file, Route route) {
+    void keep(OutgoingFile file, IntegrationRoute route) {
         Sql.of(
                         "INSERT INTO route_file (route_id, name, count, content) VALUES (?, ?, ?, ?)",
                         route.id(),
@@ -43,7 +43,7 @@ class RouteFileRepository {
                 .execute(session);
     }
 
-    void forget(OutgoingFile file, Route route) {
+    void forget(OutgoingFile file, IntegrationRoute route) {
         Sql.of("DELETE FROM route_file WHERE route_id = ? AND name = ?", route.id(), file.name())
                 .execute(session);
     }

@@ -119,7 +119,7 @@ public class RouteTableExportQueries {
         if (held.size() > STOCK_ROWS_MAX) {
             throw new RouteException("routes.stock-too-large", STOCK_ROWS_MAX);
         }
-        OutgoingTable table = table("stock", "items holder to region", held);
+        OutgoingSpreadsheet table = table("stock", "items holder to region", held);
         return Optional.of(SecretTokens.sha256(table.csv()))
                 .filter(hash -> !hash.equals(cursor))
                 .map(hash -> new OutgoingFile.Next(table.as(format), hash, false));
@@ -129,7 +129,7 @@ public class RouteTableExportQueries {
         return names.getOrDefault(party, party);
     }
 
-    private OutgoingTable table(String name, String columns, List<BatchRow> rows) {
+    private OutgoingSpreadsheet table(String name, String columns, List<BatchRow> rows) {
         Sql query = Sql.of(
                 "SELECT p.gtin, p.name, b.ref FROM code_batch b JOIN product p ON p.id = b.product_id WHERE b.ref IN (?)",
                 rows.stream().map(BatchRow::ref).collect(Collectors.toSet()));
@@ -143,7 +143,7 @@ public class RouteTableExportQueries {
                                     row -> List.of(row.getString("gtin"), row.getString("name"), row.getString("ref"))))
                     .forEach(batch -> batches.put(batch.getLast(), batch));
         }
-        return new OutgoingTable(
+        return new OutgoingSpreadsheet(
                 name,
                 List.of(("gtin product batch " + columns).split(" ")),
                 rows.stream()

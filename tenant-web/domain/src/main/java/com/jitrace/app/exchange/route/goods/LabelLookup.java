@@ -4,8 +4,8 @@ import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ScannedLabelText;
-import com.jitrace.app.goods.movement.CheckedSteps;
-import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.ValidatedSteps;
+import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
@@ -42,7 +42,7 @@ public class LabelLookup {
     /** @param found each item and unit once */
     public record FoundLabels(List<FoundLabel> found, List<RouteFault> faults) {
         /** Rows of a list are numbered from 1 in this order. */
-        public List<Step> rows(BiFunction<Integer, FoundLabel, Step> row) {
+        public List<MovementStep> rows(BiFunction<Integer, FoundLabel, MovementStep> row) {
             return IntStream.range(0, found.size())
                     .mapToObj(index -> row.apply(index + 1, found.get(index)))
                     .toList();
@@ -123,7 +123,7 @@ public class LabelLookup {
     }
 
     /** Call it outside transactions. */
-    public List<RouteFault> faults(FoundLabels labels, CheckedSteps checked) {
+    public List<RouteFault> faults(FoundLabels labels, ValidatedSteps checked) {
         return checked.refusals().entrySet().stream()
                 .map(row -> fault(
                         labels.found().get(row.getKey() - 1).text(),

@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.route.intake;
 
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.PartnerLookup;
@@ -28,7 +28,7 @@ class DeliveryCustomerFinder {
     }
 
     /** The partner's party for this brand's goods: the one in the route's list, or else the only one that the names mean. */
-    Optional<String> party(Route route, List<String> names, OrganisationId brand) {
+    Optional<String> party(IntegrationRoute route, List<String> names, OrganisationId brand) {
         List<PartnerLookup.Addressee> receivers =
                 partnerLookup.receivers(user.required().organisation(), brand);
         List<String> given = names.stream().filter(name -> !name.isBlank()).toList();

@@ -1,18 +1,18 @@
 package com.jitrace.app.exchange.route.intake;
 
 import com.jitrace.app.exchange.route.DocumentResult;
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.RouteDocument;
 import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.exchange.route.RouteReceiptService;
 import com.jitrace.app.exchange.route.goods.LabelLookup;
 import com.jitrace.app.geo.AreaHierarchy;
-import com.jitrace.app.goods.movement.CheckedSteps;
+import com.jitrace.app.goods.movement.ValidatedSteps;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
-import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
@@ -51,7 +51,7 @@ class DeliveryShipmentRecorder {
         this.routeReceiptService = routeReceiptService;
     }
 
-    RouteReceipt ship(Route route, RouteDocument document, TradeDocument.Delivery delivery) {
+    RouteReceipt ship(IntegrationRoute route, RouteDocument document, TradeDocument.Delivery delivery) {
         DeliveryLabelFinder.Contents contents = deliveryLabelFinder.of(delivery);
         List<String> meant = contents.labels();
         if (meant.isEmpty()) {
@@ -89,7 +89,7 @@ class DeliveryShipmentRecorder {
     }
 
     private RouteReceipt record(
-            Route route,
+            IntegrationRoute route,
             RouteDocument document,
             TradeDocument.Delivery delivery,
             LabelLookup.FoundLabels goods,
@@ -98,9 +98,9 @@ class DeliveryShipmentRecorder {
         Optional<PlaceInput> where =
                 AreaHierarchy.readForChain(route.setting("region")).flatMap(region -> PlaceInput.read(region, ""));
         DespatchAdvice advice = DespatchAdvice.of(delivery.order(), delivery.number());
-        CheckedSteps checked = movementService.check(goods.rows((row, label) -> new Step(
+        ValidatedSteps checked = movementService.check(goods.rows((row, label) -> new MovementStep(
                 row,
-                new Action.Ship(Objects.requireNonNull(receivers.get(label.brand())), advice),
+                new StepAction.Ship(Objects.requireNonNull(receivers.get(label.brand())), advice),
                 label.named(),
                 where,
                 Optional.empty(),

@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.route.intake;
 
 import com.jitrace.app.exchange.route.DocumentResult;
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.RouteDocument;
 import com.jitrace.app.exchange.route.RouteException;
 import com.jitrace.app.exchange.route.RouteFault;
@@ -41,7 +41,7 @@ public class DocumentIntake {
     }
 
     /** @param arrival a failed document is tried again only if this or its content has changed */
-    public RouteReceipt take(Route route, TradeDocument read, String arrival) {
+    public RouteReceipt take(IntegrationRoute route, TradeDocument read, String arrival) {
         TradeDocument kept = read instanceof TradeDocument.Order order ? ShopOrderIntake.withRegionOnly(order) : read;
         RouteDocument document = describe(route, kept, arrival);
         return document.content().isEmpty()
@@ -50,7 +50,7 @@ public class DocumentIntake {
     }
 
     /** Keeps an order for the next run of a route that cannot work now. */
-    public RouteReceipt queue(OrganisationId organisation, Route route, TradeDocument.Order read) {
+    public RouteReceipt queue(OrganisationId organisation, IntegrationRoute route, TradeDocument.Order read) {
         TradeDocument.Order kept = ShopOrderIntake.withRegionOnly(read);
         RouteDocument document = describe(route, kept, "");
         if (document.content().isEmpty()) {
@@ -60,7 +60,7 @@ public class DocumentIntake {
     }
 
     /** Without its content if it is too large. */
-    private static RouteDocument describe(Route route, TradeDocument kept, String arrival) {
+    private static RouteDocument describe(IntegrationRoute route, TradeDocument kept, String arrival) {
         String content = switch (kept) {
             case TradeDocument.Order order -> ShopOrderJson.write(order);
             case TradeDocument.Delivery delivery -> RouteJson.write(DeliveryJson.of(delivery));
@@ -77,7 +77,7 @@ public class DocumentIntake {
     }
 
     /** Tries some of the documents that are queued; false if there were none. */
-    public boolean retryQueued(Route route) {
+    public boolean retryQueued(IntegrationRoute route) {
         List<RouteReceipt> queued = routeReceiptService.inState(route, DocumentResult.State.QUEUED).stream()
                 .filter(receipt -> !receipt.document().isFile())
                 .toList();
@@ -85,7 +85,7 @@ public class DocumentIntake {
         return !queued.isEmpty();
     }
 
-    private RouteReceipt answer(Route route, RouteDocument document, TradeDocument read) {
+    private RouteReceipt answer(IntegrationRoute route, RouteDocument document, TradeDocument read) {
         Optional<RouteReceipt> earlier =
                 routeReceiptService.find(document.id()).filter(receipt -> receipt.answers(document));
         return switch (read) {
@@ -107,7 +107,7 @@ public class DocumentIntake {
                                         !name.isBlank() && again.customer().contains(name)));
     }
 
-    private RouteReceipt changed(Route route, RouteDocument document) {
+    private RouteReceipt changed(IntegrationRoute route, RouteDocument document) {
         return routeReceiptService.issue(
                 route,
                 new RouteDocument(route.receiptId("changed/" + document.id()), document.name(), document.arrival(), ""),

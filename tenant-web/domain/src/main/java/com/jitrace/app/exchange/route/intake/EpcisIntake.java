@@ -4,9 +4,9 @@ import com.jitrace.app.exchange.epcis.capture.EpcisCapture;
 import com.jitrace.app.exchange.epcis.capture.EpcisCaptureService;
 import com.jitrace.app.exchange.epcis.capture.OpenEventService;
 import com.jitrace.app.exchange.epcis.format.EpcisException;
-import com.jitrace.app.exchange.epcis.format.EventFault;
+import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import com.jitrace.app.exchange.route.DocumentResult;
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.RouteException;
 import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.text.BilingualText;
@@ -28,7 +28,7 @@ class EpcisIntake {
         this.epcisCaptureService = epcisCaptureService;
     }
 
-    DocumentResult take(Route route, byte[] file) {
+    DocumentResult take(IntegrationRoute route, byte[] file) {
         try {
             return outcome(epcisCaptureService.capture(
                     new ByteArrayInputStream(file),
@@ -82,7 +82,7 @@ class EpcisIntake {
         return capture.waiting() > 0 ? DocumentResult.State.WAITING : DocumentResult.State.RECORDED;
     }
 
-    private static List<RouteFault> faults(List<EventFault> faults) {
+    private static List<RouteFault> faults(List<EpcisEventFault> faults) {
         return faults.stream()
                 .map(fault -> new RouteFault(
                         fault.event(),

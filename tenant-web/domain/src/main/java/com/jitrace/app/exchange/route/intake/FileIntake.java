@@ -2,7 +2,7 @@ package com.jitrace.app.exchange.route.intake;
 
 import com.jitrace.app.exchange.route.ConnectorCaller;
 import com.jitrace.app.exchange.route.DocumentResult;
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.RouteDocument;
 import com.jitrace.app.exchange.route.RouteException;
 import com.jitrace.app.exchange.route.RouteFault;
@@ -59,7 +59,7 @@ public class FileIntake {
      *
      * @param arrival the same when a run looks at the file again
      */
-    public List<RouteReceipt> take(Route route, RouteKind kind, String name, String arrival, byte[] file) {
+    public List<RouteReceipt> take(IntegrationRoute route, RouteKind kind, String name, String arrival, byte[] file) {
         RouteDocument whole = whole(route, name, arrival, file);
         Optional<RouteReceipt> earlier = routeReceiptService.find(whole.id()).filter(receipt -> receipt.answers(whole));
         if (earlier.isPresent()) {
@@ -83,7 +83,7 @@ public class FileIntake {
     }
 
     /** The same for a message whose signature its connector has accepted. */
-    public List<RouteReceipt> takeSigned(Route route, String name, Map<String, String> headers, byte[] body) {
+    public List<RouteReceipt> takeSigned(IntegrationRoute route, String name, Map<String, String> headers, byte[] body) {
         return read(
                 route,
                 whole(route, name, "", body),
@@ -94,7 +94,7 @@ public class FileIntake {
 
     /** Keeps the orders of a signed message for the next run. Empty if it has other documents, or too many. */
     public Optional<List<RouteReceipt>> queueSigned(
-            OrganisationId organisation, Route route, Map<String, String> headers, byte[] body) {
+            OrganisationId organisation, IntegrationRoute route, Map<String, String> headers, byte[] body) {
         List<TradeDocument> found = connectorCaller.read(
                 route,
                 HookConnector.class,
@@ -107,7 +107,7 @@ public class FileIntake {
                 : Optional.empty();
     }
 
-    private static RouteDocument whole(Route route, String name, String arrival, byte[] file) {
+    private static RouteDocument whole(IntegrationRoute route, String name, String arrival, byte[] file) {
         return new RouteDocument(
                 route.receiptId(
                         "file/" + route.setting("act") + "/" + Hash.over(file).hex()),
@@ -117,7 +117,7 @@ public class FileIntake {
     }
 
     private <C extends Connector> List<RouteReceipt> read(
-            Route route,
+            IntegrationRoute route,
             RouteDocument whole,
             int bytes,
             Class<C> kind,
@@ -136,7 +136,7 @@ public class FileIntake {
                         .toList();
     }
 
-    private List<RouteReceipt> refuse(Route route, RouteDocument whole, RouteFault why) {
+    private List<RouteReceipt> refuse(IntegrationRoute route, RouteDocument whole, RouteFault why) {
         return List.of(routeReceiptService.issue(route, whole, DocumentResult.failed(why)));
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.route.intake;
 
 import com.jitrace.app.exchange.route.DocumentResult;
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.exchange.route.RouteReceiptService;
 import com.jitrace.app.exchange.route.RouteRepository;
@@ -40,7 +40,7 @@ public class RouteReceiptSettler {
     }
 
     /** False if it found nothing to do; otherwise there may be more. */
-    public boolean settle(Route route) {
+    public boolean settle(IntegrationRoute route) {
         boolean any = documents.retryQueued(route);
         for (RouteReceipt receipt : routeReceiptService.unsettled(route)) {
             DocumentResult outcome = next(route, receipt);
@@ -55,11 +55,11 @@ public class RouteReceiptSettler {
         return any;
     }
 
-    public boolean hasPending(Route route) {
+    public boolean hasPending(IntegrationRoute route) {
         return !routeReceiptService.inState(route, DocumentResult.State.PENDING).isEmpty();
     }
 
-    private DocumentResult next(Route route, RouteReceipt receipt) {
+    private DocumentResult next(IntegrationRoute route, RouteReceipt receipt) {
         DocumentResult outcome = receipt.outcome();
         if (outcome.state() != DocumentResult.State.QUEUED) {
             return look(outcome);

@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.route.intake;
 
 import com.jitrace.app.exchange.route.DocumentResult;
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.RouteDocument;
 import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RouteReceipt;
@@ -41,7 +41,7 @@ class TableIntake {
         this.organisationWorkloadQueries = organisationWorkloadQueries;
     }
 
-    RouteReceipt take(Route route, RouteDocument document, byte[] file) {
+    RouteReceipt take(IntegrationRoute route, RouteDocument document, byte[] file) {
         List<String> ignored = Stream.of(route.setting("ignore").split("[,，、]", -1))
                 .filter(header -> !header.isBlank())
                 .toList();
@@ -58,11 +58,11 @@ class TableIntake {
                 outcome(route, read, List.of()));
     }
 
-    DocumentResult runAgain(Route route, String staged) {
+    DocumentResult runAgain(IntegrationRoute route, String staged) {
         return outcome(route, fileImportService.look(staged, ImportFileCheck.Window.NONE), List.of());
     }
 
-    private DocumentResult outcome(Route route, ImportResult step, List<RouteFault> faults) {
+    private DocumentResult outcome(IntegrationRoute route, ImportResult step, List<RouteFault> faults) {
         return switch (step) {
             case ImportResult.Preview dryRun -> {
                 List<RouteFault> found = dryRun.check().faults().stream()

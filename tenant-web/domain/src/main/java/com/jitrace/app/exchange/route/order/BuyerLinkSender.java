@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.route.order;
 
 import com.jitrace.app.exchange.route.DocumentResult;
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.RouteDocument;
 import com.jitrace.app.exchange.route.RouteException;
 import com.jitrace.app.exchange.route.RouteFault;
@@ -46,7 +46,7 @@ public class BuyerLinkSender {
     }
 
     /** Returns when it has work again, in milliseconds since 1970. */
-    public long run(Route route) {
+    public long run(IntegrationRoute route) {
         boolean waits = false;
         for (ShopOrder order : unitOfWork.inTransaction(
                 () -> shopOrderRepository.dueForLinks(route.id(), unitOfWork.now(), ORDERS_PER_RUN_MAX))) {
@@ -64,7 +64,7 @@ public class BuyerLinkSender {
                 : unitOfWork.inTransaction(() -> shopOrderRepository.nextDueAt(route.id()));
     }
 
-    private void send(Route route, ShopOrder order) {
+    private void send(IntegrationRoute route, ShopOrder order) {
         try {
             routeHttpClient.converse(
                     route,
@@ -78,7 +78,7 @@ public class BuyerLinkSender {
     }
 
     /** A receipt shows a fault that lasts, and its end, because that is where the administrators are sent. */
-    private void store(Route route, ShopOrder order, ShopOrder.State state, List<RouteFault> faults) {
+    private void store(IntegrationRoute route, ShopOrder order, ShopOrder.State state, List<RouteFault> faults) {
         boolean failed = state == ShopOrder.State.OPEN
                 || (state == ShopOrder.State.SOLD && order.failures() + 1 == RouteRetrySchedule.FAILURES_REPORTED_AT);
         String id = route.receiptId("sale/" + order.id());

@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.route.order;
 
 import com.jitrace.app.exchange.route.DocumentResult;
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.RouteDocument;
 import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RouteReceipt;
@@ -77,7 +77,7 @@ public class ShopOrderIntake {
     }
 
     /** @param order {@linkplain #withRegionOnly with its region only} */
-    public RouteReceipt take(Route route, RouteDocument document, TradeDocument.Order order) {
+    public RouteReceipt take(IntegrationRoute route, RouteDocument document, TradeDocument.Order order) {
         Map<String, ShopOrder.OrderedProduct> byGtin = new TreeMap<>();
         List<RouteFault> leftOut = new ArrayList<>();
         for (TradeDocument.OrderLine line : order.lines()) {
@@ -109,7 +109,7 @@ public class ShopOrderIntake {
 
     /** Keeps the order for the route's next run. It needs no user, because the route's key may have ended. */
     public RouteReceipt queue(
-            OrganisationId organisation, Route route, RouteDocument document, TradeDocument.Order order) {
+            OrganisationId organisation, IntegrationRoute route, RouteDocument document, TradeDocument.Order order) {
         return unitOfWork.inDatabaseOf(organisation, () -> {
             routeRepository.lock(route.id());
             return newer(document, order).orElseGet(() -> routeReceiptService.queue(route, document));
@@ -163,7 +163,7 @@ public class ShopOrderIntake {
     }
 
     /** One for each product of a set; empty where it is unknown. */
-    private Stream<Optional<ShopOrder.OrderedProduct>> products(Route route, TradeDocument.OrderLine line) {
+    private Stream<Optional<ShopOrder.OrderedProduct>> products(IntegrationRoute route, TradeDocument.OrderLine line) {
         String listed = route.translate("products", line.sku());
         return listed.equals(line.sku())
                 ? Stream.of(product(line.sku(), line.quantity()))

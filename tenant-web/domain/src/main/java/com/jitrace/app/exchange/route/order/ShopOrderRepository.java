@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.route.order;
 
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.RouteDocument;
 import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RouteJson;
@@ -37,7 +37,7 @@ class ShopOrderRepository {
     }
 
     void write(
-            Route route,
+            IntegrationRoute route,
             RouteDocument document,
             TradeDocument.Order order,
             List<ShopOrder.OrderedProduct> products,

@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.route.run;
 
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.RouteJson;
 import com.jitrace.app.exchange.route.RouteRepository;
 import com.jitrace.app.exchange.route.intake.DocumentIntake;
@@ -31,12 +31,12 @@ class DocumentPoller {
     }
 
     /** Returns whether there are more pages. */
-    boolean poll(Route route) {
-        PollProgress progress = PollProgress.of(route);
+    boolean poll(IntegrationRoute route) {
+        RoutePollCursor progress = RoutePollCursor.of(route);
         long askedAt = unitOfWork.now();
         PollConnector.PollPage page = routeHttpClient.converse(route, PollConnector.class, progress::nextPage);
         page.documents().forEach(document -> documents.take(route, document, ""));
-        PollProgress next = progress.after(page, askedAt);
+        RoutePollCursor next = progress.after(page, askedAt);
         return unitOfWork.inTransaction(() -> {
             routeRepository.keepProgress(route, RouteJson.write(next));
             return next.offset() > 0;

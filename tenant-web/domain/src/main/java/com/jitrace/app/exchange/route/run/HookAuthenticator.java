@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.route.run;
 
 import com.jitrace.app.exchange.route.ConnectorCaller;
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.RouteRepository;
 import com.jitrace.app.exchange.route.RouteSecretStore;
 import com.jitrace.app.exchange.route.RouteTransportKind;
@@ -44,7 +44,7 @@ class HookAuthenticator {
     }
 
     /** With its secrets. */
-    Optional<Route> route(OrganisationId organisation, String routeId, Map<String, String> headers, byte[] body) {
+    Optional<IntegrationRoute> route(OrganisationId organisation, String routeId, Map<String, String> headers, byte[] body) {
         return organisationDirectory
                 .find(organisation)
                 .filter(found -> !organisationDirectory.hasEnded(organisation))
@@ -54,11 +54,11 @@ class HookAuthenticator {
                 .filter(route -> isProven(route, headers, body));
     }
 
-    boolean signsItself(Route route) {
+    boolean signsItself(IntegrationRoute route) {
         return connectorCaller.is(route, HookConnector.class);
     }
 
-    private boolean isProven(Route route, Map<String, String> headers, byte[] body) {
+    private boolean isProven(IntegrationRoute route, Map<String, String> headers, byte[] body) {
         if (signsItself(route)) {
             return connectorCaller.call(
                     route, HookConnector.class, (connector, settings) -> connector.isSigned(headers, body, settings));

@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.route.run;
 
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.RouteJson;
 import com.jitrace.app.exchange.route.RouteKind;
 import com.jitrace.app.exchange.route.RouteRepository;
@@ -13,7 +13,7 @@ import com.jitrace.app.exchange.route.transport.RouteFiles.Tray;
 import com.jitrace.app.exchange.route.transport.RouteFolderOpener;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.limit.ReadMemoryBudget;
-import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.merkle.Hash;
@@ -50,7 +50,7 @@ class IncomingFileCollector {
     private static final long WAIT_MILLIS_MAX = 10_000;
 
     /** A file is in memory as a whole before its reader reserves more. */
-    private static final WorkSlots LARGE_FILES = new WorkSlots(
+    private static final MemoryWorkSlots LARGE_FILES = new MemoryWorkSlots(
             "large files of routes",
             (int) Math.max(1, ReadMemoryBudget.bytes() / READING_BYTES_PER_LARGE_FILE),
             WAIT_MILLIS_MAX);
@@ -79,7 +79,7 @@ class IncomingFileCollector {
     }
 
     /** Returns whether files are left for a later run. */
-    boolean collect(Route route, RouteKind kind) {
+    boolean collect(IntegrationRoute route, RouteKind kind) {
         return routeFolderOpener.open(route, files -> {
             int open = 0;
             for (ListedFile file :
@@ -109,7 +109,7 @@ class IncomingFileCollector {
     }
 
     /** Those with a mark beside them, and those whose size and time have not changed since an earlier run. */
-    private List<ListedFile> complete(Route route, List<ListedFile> arrived) {
+    private List<ListedFile> complete(IntegrationRoute route, List<ListedFile> arrived) {
         long now = unitOfWork.now();
         Set<String> names = arrived.stream().map(ListedFile::name).collect(Collectors.toSet());
         JsonObject before = JsonFactory.read(
@@ -146,15 +146,15 @@ class IncomingFileCollector {
                 + unitOfWork.newId().substring(0, 8) + "-" + end;
     }
 
-    private boolean answerInTurn(Route route, RouteKind kind, RouteFiles files, String stamped, long bytes)
+    private boolean answerInTurn(IntegrationRoute route, RouteKind kind, RouteFiles files, String stamped, long bytes)
             throws IOException {
-        try (WorkSlots.Slot turn = bytes > SMALL_FILE_BYTES_MAX ? LARGE_FILES.take() : () -> {}) {
+        try (MemoryWorkSlots.Slot turn = bytes > SMALL_FILE_BYTES_MAX ? LARGE_FILES.take() : () -> {}) {
             return answer(route, kind, files, stamped);
         }
     }
 
     /** False while the file stays in {@code work}. */
-    private boolean answer(Route route, RouteKind kind, RouteFiles files, String stamped) throws IOException {
+    private boolean answer(IntegrationRoute route, RouteKind kind, RouteFiles files, String stamped) throws IOException {
         String name = STAMP.matcher(stamped).replaceFirst("");
         byte[] content = files.read(Tray.WORK, stamped, FileIntake.bytesMax(kind) + 1);
         IncomingFileReceipt receipt = new IncomingFileReceipt(

@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.route.run;
 
 import com.jitrace.app.exchange.route.DueRouteTask;
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.RouteException;
 import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RouteKind;
@@ -60,7 +60,7 @@ public class IncomingHookService {
         }
     }
 
-    private Outcome takeOrQueue(OrganisationId organisation, Route route, Map<String, String> headers, byte[] body) {
+    private Outcome takeOrQueue(OrganisationId organisation, IntegrationRoute route, Map<String, String> headers, byte[] body) {
         Outcome outcome = tryNow(organisation, route, headers, body);
         // a shop that is refused for some hours gives up the message, and may end its subscription
         return outcome instanceof NotNow && hookAuthenticator.signsItself(route)
@@ -70,7 +70,7 @@ public class IncomingHookService {
                 : outcome;
     }
 
-    private Outcome tryNow(OrganisationId organisation, Route route, Map<String, String> headers, byte[] body) {
+    private Outcome tryNow(OrganisationId organisation, IntegrationRoute route, Map<String, String> headers, byte[] body) {
         try {
             return route.state().paused()
                     ? new NotNow(RouteFault.of("routes.paused"))
@@ -80,7 +80,7 @@ public class IncomingHookService {
         }
     }
 
-    private Taken take(Route route, RouteKind kind, Map<String, String> headers, byte[] body) {
+    private Taken take(IntegrationRoute route, RouteKind kind, Map<String, String> headers, byte[] body) {
         String name = "POST " + Instant.ofEpochMilli(unitOfWork.now());
         List<RouteReceipt> receipts = hookAuthenticator.signsItself(route)
                 ? intake.takeSigned(route, name, headers, body)

@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.route.run;
 
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.RouteApiKeyService;
 import com.jitrace.app.exchange.route.RouteException;
 import com.jitrace.app.exchange.route.RouteKind;
@@ -36,11 +36,11 @@ class RouteKeyContext {
         this.controllers = controllers;
     }
 
-    Route withSecrets(OrganisationId organisation, Route route) {
+    IntegrationRoute withSecrets(OrganisationId organisation, IntegrationRoute route) {
         return routeSecretStore.open(organisation, route);
     }
 
-    <T> T run(OrganisationId organisation, Route route, Function<RouteKind, T> work) {
+    <T> T run(OrganisationId organisation, IntegrationRoute route, Function<RouteKind, T> work) {
         RequestContextController request = controllers.get();
         boolean opened = request.activate();
         try {

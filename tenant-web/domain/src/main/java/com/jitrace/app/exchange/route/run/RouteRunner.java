@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.route.run;
 
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.RouteKind;
 import com.jitrace.app.exchange.route.RouteRetrySchedule;
 import com.jitrace.app.exchange.route.RouteTransportKind;
@@ -39,7 +39,7 @@ class RouteRunner {
     }
 
     /** Returns when it has work again, apart from its schedule; {@link ScheduledTask#NEVER} if it knows of none. */
-    long run(Route route, RouteKind kind) {
+    long run(IntegrationRoute route, RouteKind kind) {
         if (kind.isOutgoing()) {
             return outgoingFileSender.sendNext(route, kind) ? clock.millis() : ScheduledTask.NEVER;
         }

@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.route.run;
 
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.RouteException;
 import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RouteReceiptService;
@@ -53,13 +53,13 @@ class RouteWorker implements BackgroundWork {
 
     @Override
     public NextWorkTurn takeTurn(WorkTurn turn) {
-        Optional<Route> due =
+        Optional<IntegrationRoute> due =
                 databases.inTransaction(turn.organisation(), () -> routeRepository.takeDue(clock.millis()));
         due.ifPresent(route -> run(turn, route));
         return NextWorkTurn.atOnceIf(due.isPresent());
     }
 
-    private void run(WorkTurn turn, Route route) {
+    private void run(WorkTurn turn, IntegrationRoute route) {
         OrganisationId organisation = turn.organisation();
         try {
             long workAt = routeKeyContext.run(
@@ -82,7 +82,7 @@ class RouteWorker implements BackgroundWork {
         }
     }
 
-    private void fail(OrganisationId organisation, Route route, RouteFault why) {
+    private void fail(OrganisationId organisation, IntegrationRoute route, RouteFault why) {
         end(
                 organisation,
                 route,
@@ -91,7 +91,7 @@ class RouteWorker implements BackgroundWork {
                 List.of(why));
     }
 
-    private void end(OrganisationId organisation, Route route, long nextAt, List<RouteFault> faults) {
+    private void end(OrganisationId organisation, IntegrationRoute route, long nextAt, List<RouteFault> faults) {
         databases.inTransaction(organisation, () -> {
             routeRepository.giveBack(route, clock.millis(), nextAt, faults);
             if (!faults.isEmpty() && route.state().failures() + 1 == RouteRetrySchedule.FAILURES_REPORTED_AT) {

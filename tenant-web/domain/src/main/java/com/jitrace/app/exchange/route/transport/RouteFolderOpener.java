@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.route.transport;
 
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.RouteException;
 import com.jitrace.app.exchange.route.RouteFolders;
 import com.jitrace.app.exchange.route.RouteTransportKind;
@@ -37,7 +37,7 @@ public class RouteFolderOpener {
         this.user = user;
     }
 
-    public <T> T open(Route route, FileWork<T> work) {
+    public <T> T open(IntegrationRoute route, FileWork<T> work) {
         try {
             if (route.place() == RouteTransportKind.FOLDER) {
                 return work.run(new RouteFiles(

@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.route.transport;
 
 import com.jitrace.app.exchange.route.ConnectorCaller;
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.RouteException;
 import com.jitrace.app.outbound.OutboundException;
 import com.jitrace.app.outbound.OutboundGuard;
@@ -36,7 +36,7 @@ public class RouteHttpClient {
     }
 
     public <C extends Connector, T> T converse(
-            Route route, Class<C> kind, BiFunction<C, Map<String, String>, Conversation<T>> opening) {
+            IntegrationRoute route, Class<C> kind, BiFunction<C, Map<String, String>, Conversation<T>> opening) {
         Conversation<T> state = connectorCaller.call(route, kind, opening);
         for (int sent = 0; sent < REQUESTS_MAX && state instanceof Conversation.Call<T> call; sent++) {
             String answer = send(route, call);
@@ -52,7 +52,7 @@ public class RouteHttpClient {
         throw new RouteException("routes.connector-broken");
     }
 
-    private String send(Route route, Conversation.Call<?> call) {
+    private String send(IntegrationRoute route, Conversation.Call<?> call) {
         Map<String, String> headers = new HashMap<>(call.headers());
         headers.putIfAbsent("Content-Type", "application/json");
         URI address = URI.create(route.setting("address").replaceFirst("/+$", "") + call.path());

@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.route.transport;
 
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.RouteException;
 import com.jitrace.app.exchange.route.SftpAddress;
 import com.jitrace.app.outbound.OutboundGuard;
@@ -37,7 +37,7 @@ final class SftpConnection implements AutoCloseable {
     private static final Duration OPEN_MAX = Duration.ofMinutes(5);
 
     private final SshClient client = SshClient.setUpDefaultClient();
-    private final Route route;
+    private final IntegrationRoute route;
 
     /** The fingerprints that the server has shown, by their key types. */
     private final Map<String, String> shownKeys = new ConcurrentSkipListMap<>();
@@ -45,7 +45,7 @@ final class SftpConnection implements AutoCloseable {
     private volatile String keyType;
 
     /** @param keyType of the host key that is asked for first, or "" */
-    SftpConnection(Route route, String keyType) {
+    SftpConnection(IntegrationRoute route, String keyType) {
         this.keyType = keyType;
         this.route = route;
     }

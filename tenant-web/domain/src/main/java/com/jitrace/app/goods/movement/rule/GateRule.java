@@ -4,7 +4,7 @@ import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.EventRecorder;
-import com.jitrace.app.goods.recording.GatedParts;
+import com.jitrace.app.goods.recording.GateOnlyProducts;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.Act;
@@ -37,6 +37,6 @@ class GateRule implements MovementRule {
     @Override
     public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
         boolean gated = databases.inTransaction(self, () -> eventRecorder.isForGate(movement.act(), movement.shares()));
-        return gated ? List.of(new MovementRefusal("", GatedParts.ONLY_AT_GATE)) : List.of();
+        return gated ? List.of(new MovementRefusal("", GateOnlyProducts.ONLY_AT_GATE)) : List.of();
     }
 }

@@ -8,7 +8,7 @@ import com.jitrace.app.extension.PackCaller;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
-import com.jitrace.app.goods.movement.MovementRuling;
+import com.jitrace.app.goods.movement.MovementRuleResult;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -65,7 +65,7 @@ class PackRule implements MovementRule {
     }
 
     @Override
-    public MovementRuling judge(OrganisationId self, Movement movement) {
+    public MovementRuleResult judge(OrganisationId self, Movement movement) {
         PackRuleFindings judgement = new PackRuleFindings(movement, packCaller, codeLookup::isGuessable);
         for (SelectionBrandShare share : movement.shares()) {
             BrandPacks brand = enabledPackCache.of(share.party().tenant());

@@ -6,12 +6,12 @@ import com.jitrace.app.extension.PackCaller;
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.extension.PackFieldSet;
 import com.jitrace.app.extension.PackFinding;
-import com.jitrace.app.extension.PackItem;
+import com.jitrace.app.extension.PackItemView;
 import com.jitrace.app.extension.PackReleaseRules;
-import com.jitrace.app.goods.context.ItemContextFactory;
+import com.jitrace.app.goods.context.PackItemContextFactory;
 import com.jitrace.app.goods.context.SimilarItemGroup;
 import com.jitrace.app.goods.movement.Movement;
-import com.jitrace.app.goods.movement.MovementRuling;
+import com.jitrace.app.goods.movement.MovementRuleResult;
 import com.jitrace.app.goods.movement.StepInput;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
@@ -49,7 +49,7 @@ final class PackRuleFindings {
     private final PackCaller packCaller;
     private final Predicate<String> isGuessable;
     private final Set<MovementRefusal> refusals = new LinkedHashSet<>();
-    private final List<MovementRuling.Remark> remarks = new ArrayList<>();
+    private final List<MovementRuleResult.Remark> remarks = new ArrayList<>();
     private final Map<OrganisationId, Map<String, String>> values = new HashMap<>();
     private final Set<String> takenNames = new HashSet<>();
     private final Map<List<Object>, List<PackFinding>> answers = new HashMap<>();
@@ -71,7 +71,7 @@ final class PackRuleFindings {
             return;
         }
         for (SimilarItemGroup group : goods.groups()) {
-            for (PackItem item : group.packs()) {
+            for (PackItemView item : group.packs()) {
                 List<PackFinding> answer = answers.computeIfAbsent(
                         List.of(
                                 item.pack().id(),
@@ -86,12 +86,12 @@ final class PackRuleFindings {
                                 .withArguments(stop.text())));
                 answer.stream()
                         .filter(finding -> !finding.stops())
-                        .forEach(finding -> remarks.add(new MovementRuling.Remark(finding, items(group))));
+                        .forEach(finding -> remarks.add(new MovementRuleResult.Remark(finding, items(group))));
             }
         }
     }
 
-    MovementRuling ruling() {
+    MovementRuleResult ruling() {
         if (refusals.isEmpty()) {
             new TreeMap<>(input.values()).forEach((name, value) -> {
                 if (!value.isBlank() && !takenNames.contains(name)) {
@@ -102,7 +102,7 @@ final class PackRuleFindings {
         if (input.values().values().stream().mapToLong(String::length).sum() > VALUE_CHARACTERS_MAX) {
             refuse(BilingualText.of("packs.values-too-long", VALUE_CHARACTERS_MAX));
         }
-        return new MovementRuling(
+        return new MovementRuleResult(
                 List.copyOf(refusals),
                 remarks,
                 values.entrySet().stream()
@@ -163,7 +163,7 @@ final class PackRuleFindings {
 
     /** The rule for custody has refused goods that are not released or received, unless that step is pending. */
     private static boolean isHeld(SelectionBrandShare share, ItemState state) {
-        return switch (ItemContextFactory.status(state.status())) {
+        return switch (PackItemContextFactory.status(state.status())) {
             case ISSUED -> share.own();
             case RELEASED ->
                 share.party().id().equals(state.addressee().isEmpty() ? state.custodian() : state.addressee());
@@ -178,7 +178,7 @@ final class PackRuleFindings {
                 .findFirst();
     }
 
-    private List<PackFinding> ask(PackItem item, SelectionBrandShare share, String brandParty) {
+    private List<PackFinding> ask(PackItemView item, SelectionBrandShare share, String brandParty) {
         if (!item.pack().isOwn()
                 && movement.act() == Act.RELEASE
                 && movement.procedure() == Movement.Procedure.ASSEMBLY

@@ -1,10 +1,10 @@
 package com.jitrace.app.goods.movement.rule;
 
 import com.jitrace.app.extension.OwnRules;
-import com.jitrace.app.goods.expected.ExpectedGoods;
+import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.expected.ExpectedGoodsReader;
 import com.jitrace.app.goods.expected.ItemListJoiner;
-import com.jitrace.app.goods.expected.ItemMap;
+import com.jitrace.app.goods.expected.ItemValueMap;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -62,8 +62,8 @@ class PendingStepQueries {
     }
 
     /** The steps of each item, oldest first. Read the final steps afterwards: one that becomes final meanwhile then counts twice, which does no harm. */
-    ItemMap<List<ProcessStep>> of(OrganisationId self, SelectionBrandShare share, OwnRules rules, Instant now) {
-        ItemMap<List<ProcessStep>> steps = new ItemMap<>(List.of());
+    ItemValueMap<List<ProcessStep>> of(OrganisationId self, SelectionBrandShare share, OwnRules rules, Instant now) {
+        ItemValueMap<List<ProcessStep>> steps = new ItemValueMap<>(List.of());
         ProcessStep.Party author = new ProcessStep.Party(share.party().id(), "", share.own());
         databases.readOnly(self, () -> {
             List<Event> events = outbox.openOf(author.id(), rules.looksBackAt(Act.SELL.written())).stream()
@@ -150,7 +150,7 @@ class PendingStepQueries {
                 items.addAll(unpack.contents().items());
             }
         }
-        ExpectedGoods now = expected.read(new ExpectedGoodsReader.Wanted(List.of(), units, false));
+        PendingGoodsState now = expected.read(new ExpectedGoodsReader.Wanted(List.of(), units, false));
         units.forEach(unit -> items.addAll(now.contents(unit)));
         return ItemListJoiner.joined(items.stream());
     }

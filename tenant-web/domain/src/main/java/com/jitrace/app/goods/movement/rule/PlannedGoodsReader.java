@@ -1,15 +1,15 @@
 package com.jitrace.app.goods.movement.rule;
 
 import com.jitrace.app.extension.OwnRules;
-import com.jitrace.app.goods.context.ContextHistoryEditor;
-import com.jitrace.app.goods.context.ItemContextFactory;
-import com.jitrace.app.goods.context.ItemContextPurpose;
+import com.jitrace.app.goods.context.PackHistoryEditor;
+import com.jitrace.app.goods.context.PackItemContextFactory;
+import com.jitrace.app.goods.context.PackContextPurpose;
 import com.jitrace.app.goods.context.SimilarItemGroup;
 import com.jitrace.app.goods.expected.ItemListJoiner;
-import com.jitrace.app.goods.expected.ItemMap;
+import com.jitrace.app.goods.expected.ItemValueMap;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.StepInput;
-import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
@@ -45,7 +45,7 @@ class PlannedGoodsReader {
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final SelectionResolver resolver;
-    private final ItemContextFactory itemContextFactory;
+    private final PackItemContextFactory packItemContextFactory;
     private final PendingStepQueries pending;
     private final Clock clock;
 
@@ -54,14 +54,14 @@ class PlannedGoodsReader {
             Databases databases,
             OrganisationDirectory organisationDirectory,
             SelectionResolver resolver,
-            ItemContextFactory itemContextFactory,
+            PackItemContextFactory packItemContextFactory,
             PendingStepQueries pending,
             Clock clock) {
         this.pending = pending;
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.resolver = resolver;
-        this.itemContextFactory = itemContextFactory;
+        this.packItemContextFactory = packItemContextFactory;
         this.clock = clock;
     }
 
@@ -80,22 +80,22 @@ class PlannedGoodsReader {
                                         part.ref(),
                                         part.value()
                                                 .release()
-                                                .flatMap(Action.Release::lot)
+                                                .flatMap(StepAction.Release::lot)
                                                 .orElse(input.lot())),
                                 LinkedHashMap::new,
-                                Collectors.mapping(ItemMap.Part::items, Collectors.toList())));
+                                Collectors.mapping(ItemValueMap.Part::items, Collectors.toList())));
         PlannedStepContexts planned =
                 new PlannedStepContexts(input, share.party().id(), brandParty);
-        ItemMap<List<ProcessStep>> notFinal = own.filter(rules -> rules.uses(Fact.Scope.LAST))
+        ItemValueMap<List<ProcessStep>> notFinal = own.filter(rules -> rules.uses(Fact.Scope.LAST))
                 .map(rules -> pending.of(self, share, rules, clock.instant()))
-                .orElseGet(() -> new ItemMap<>(List.of()));
+                .orElseGet(() -> new ItemValueMap<>(List.of()));
         Set<String> markets = movement.addressee().isEmpty()
                 ? Set.of()
-                : databases.readOnly(brand, () -> itemContextFactory.markets(movement.addressee(), clock.instant()));
+                : databases.readOnly(brand, () -> packItemContextFactory.markets(movement.addressee(), clock.instant()));
         List<SimilarItemGroup> groups = new ArrayList<>();
         items.forEach((key, some) -> {
-            ItemContextPurpose query = new ItemContextPurpose(
-                    ItemContextPurpose.Purpose.RULES,
+            PackContextPurpose query = new PackContextPurpose(
+                    PackContextPurpose.Purpose.RULES,
                     brandParty,
                     "",
                     clock.instant(),
@@ -103,7 +103,7 @@ class PlannedGoodsReader {
                     key.lot());
             List<ItemStateRun.Span> spans =
                     ItemStateRun.Span.of(ItemListJoiner.joined(some.stream()).getFirst());
-            databases.readOnly(brand, () -> itemContextFactory.of(query.withOwn(own), key.ref(), spans)).stream()
+            databases.readOnly(brand, () -> packItemContextFactory.of(query.withOwn(own), key.ref(), spans)).stream()
                     .flatMap(group -> asked(group, notFinal, checkpoint(movement), markets))
                     .forEach(group -> groups.addAll(planned.of(group)));
         });
@@ -122,7 +122,7 @@ class PlannedGoodsReader {
     /** Divides a group where its pending steps differ. Installed packs are promised final steps only. */
     private static Stream<SimilarItemGroup> asked(
             SimilarItemGroup group,
-            ItemMap<List<ProcessStep>> notFinal,
+            ItemValueMap<List<ProcessStep>> notFinal,
             Circumstances.Checkpoint checkpoint,
             Set<String> markets) {
         ItemStateRun run = group.run();
@@ -134,7 +134,7 @@ class PlannedGoodsReader {
                                 .map(item -> item.askedAt(checkpoint, markets))
                                 .map(item -> item.pack().isOwn()
                                         ? item.withContext(
-                                                ContextHistoryEditor.followedBy(item.context(), part.value()))
+                                                PackHistoryEditor.followedBy(item.context(), part.value()))
                                         : item)
                                 .toList()));
     }

@@ -1,13 +1,13 @@
 package com.jitrace.app.goods.movement.rule;
 
 import com.jitrace.app.extension.PackDescription;
-import com.jitrace.app.extension.PackItem;
-import com.jitrace.app.goods.context.ItemContextFactory;
+import com.jitrace.app.extension.PackItemView;
+import com.jitrace.app.goods.context.PackItemContextFactory;
 import com.jitrace.app.goods.context.SimilarItemGroup;
 import com.jitrace.app.goods.lot.LotDates;
-import com.jitrace.app.goods.movement.EarlierSteps;
+import com.jitrace.app.goods.movement.AcceptedItemSteps;
 import com.jitrace.app.goods.movement.StepInput;
-import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -44,9 +44,9 @@ record PlannedStepContexts(StepInput input, String author, String brandParty) {
                 .toList();
     }
 
-    private ItemState after(ItemState certified, EarlierSteps.History history) {
+    private ItemState after(ItemState certified, AcceptedItemSteps.History history) {
         ItemState state = certified;
-        for (EarlierSteps.Done step : history.steps()) {
+        for (AcceptedItemSteps.Done step : history.steps()) {
             state = switch (step.action().act()) {
                 case RELEASE, RETURN -> state.withStatus(ItemState.RELEASED).withCustodian(author);
                 case SELL -> state.withStatus(ItemState.SOLD);
@@ -56,9 +56,9 @@ record PlannedStepContexts(StepInput input, String author, String brandParty) {
         return state;
     }
 
-    private ItemContext context(PackItem item, ItemState state, EarlierSteps.History history) {
+    private ItemContext context(PackItemView item, ItemState state, AcceptedItemSteps.History history) {
         ItemContext known = item.context();
-        LotDates days = history.release().map(Action.Release::days).orElse(input.days());
+        LotDates days = history.release().map(StepAction.Release::days).orElse(input.days());
         List<ProcessStep> steps = Stream.concat(
                         known.steps().stream(), history.steps().stream().map(step -> step(item.pack(), step)))
                 .toList();
@@ -71,7 +71,7 @@ record PlannedStepContexts(StepInput input, String author, String brandParty) {
                                 lot.expires().or(days::expires),
                                 lot.bestBefore().or(days::bestBefore),
                                 lot.values())),
-                ItemContextFactory.status(state.status()),
+                PackItemContextFactory.status(state.status()),
                 known.flags(),
                 steps.subList(Math.max(0, steps.size() - item.pack().stepsMax()), steps.size()),
                 known.passport(),
@@ -80,7 +80,7 @@ record PlannedStepContexts(StepInput input, String author, String brandParty) {
                 known.today());
     }
 
-    private ProcessStep step(PackDescription pack, EarlierSteps.Done step) {
+    private ProcessStep step(PackDescription pack, AcceptedItemSteps.Done step) {
         StepDocument document = step.document();
         return new ProcessStep(
                 pack.businessStep(document.step())
@@ -91,8 +91,8 @@ record PlannedStepContexts(StepInput input, String author, String brandParty) {
                 step.where().map(PlaceInput::city).orElse(""),
                 party(author),
                 switch (step.action()) {
-                    case Action.Ship ship -> Optional.of(party(ship.to()));
-                    case Action.Transfer transfer -> Optional.of(party(author));
+                    case StepAction.Ship ship -> Optional.of(party(ship.to()));
+                    case StepAction.Transfer transfer -> Optional.of(party(author));
                     default -> Optional.empty();
                 },
                 pack.stepValues(document));

@@ -16,7 +16,7 @@ public enum ImportableAct {
     PACK(Act.PACK),
     /** Business steps of industry packs; each row names its own. */
     STEP(Act.OBSERVE),
-    /** These three are {@linkplain Action#forPartner for a partner} that records nothing. */
+    /** These three are {@linkplain StepAction#forPartner for a partner} that records nothing. */
     PARTNER_RETURN(Act.RECEIVE),
     PARTNER_TRANSFER(Act.SHIP),
     PARTNER_SALE(Act.SELL);

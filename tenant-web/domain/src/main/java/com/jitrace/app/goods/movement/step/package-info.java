@@ -6,17 +6,17 @@
  * <h2>Movements</h2>
  *
  * <p>Commands, files, EPCIS events and connectors all become a list of {@code Step} values: an {@code Action}, goods,
- * place, time, the values for packs, and the source row. A command such as {@code ShipGoods} is usually a list of one.
+ * place, time, the values for packs, and the source row. A command such as {@code ShipGoodsCommand} is usually a list of one.
  * {@code MovementService.check} returns the refusals and findings of each row, and {@code record} writes the
  * accepted steps in one transaction.
  *
  * <ol>
  *   <li>{@code StepResolver} reads the state of all named goods once and applies the organisation's pending records.
- *       The result, {@code ExpectedGoods}, stays in memory.
+ *       The result, {@code PendingGoodsState}, stays in memory.
  *   <li>{@code StepChecker} divides the list into rounds: consecutive steps of one act that share no goods.
  *   <li>{@code StepRuleEvaluator} asks the {@code MovementRule} beans about a round in stages: route, authorisation, custody,
  *       condition, packs. Similar steps are asked about together.
- *   <li>The accepted steps become entries. These are applied to {@code ExpectedGoods}, so the next round meets the
+ *   <li>The accepted steps become entries. These are applied to {@code PendingGoodsState}, so the next round meets the
  *       goods as they will be. Rules find the earlier steps in {@code StepInput.earlier}.
  *   <li>{@code StepWriter} stores the entries with their lots, labels and despatches.
  * </ol>

@@ -128,17 +128,17 @@ public class SerialAdoptionRepository {
     }
 
     /** @param firstItem of the first serial; it begins a block */
-    public void addBlocks(SerialSecret secret, SerialAdoption adoption, int firstItem, List<SerialRow> serials) {
+    public void addBlocks(SerialCipher secret, SerialAdoption adoption, int firstItem, List<SerialRow> serials) {
         List<List<Object>> rows = new ArrayList<>();
-        for (int from = 0; from < serials.size(); from += SerialSecret.BLOCK_SERIALS) {
-            int number = (firstItem + from) / SerialSecret.BLOCK_SERIALS;
+        for (int from = 0; from < serials.size(); from += SerialCipher.BLOCK_SERIALS) {
+            int number = (firstItem + from) / SerialCipher.BLOCK_SERIALS;
             rows.add(List.of(
                     adoption.ref(),
                     number,
                     secret.seal(
                             adoption,
                             number,
-                            serials.subList(from, Math.min(serials.size(), from + SerialSecret.BLOCK_SERIALS)))));
+                            serials.subList(from, Math.min(serials.size(), from + SerialCipher.BLOCK_SERIALS)))));
         }
         Sql.insert(session, "INSERT INTO serial_block (ref, number, sealed)", rows, "");
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.serial.store;
 
-import com.jitrace.app.goods.serial.AuthorisedMakers;
+import com.jitrace.app.goods.serial.AuthorisedProducers;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.supplied.SupplyLinkQueries;
@@ -93,7 +93,7 @@ public class SerialIndex {
                                     serialTextReader.remember(
                                             secret,
                                             adoption,
-                                            found.index() / SerialSecret.BLOCK_SERIALS,
+                                            found.index() / SerialCipher.BLOCK_SERIALS,
                                             found.sealed());
                                     return new AdoptedItem(brand, found.ref(), found.index());
                                 }))));
@@ -241,7 +241,7 @@ public class SerialIndex {
         Set<SerialIndexRepository.Bound> toMake = hidden.isEmpty()
                 ? Set.of()
                 : databases.readOnly(brand, () -> {
-                    AuthorisedMakers makers = new AuthorisedMakers(readModelQueries.authorisations(), clock.millis());
+                    AuthorisedProducers makers = new AuthorisedProducers(readModelQueries.authorisations(), clock.millis());
                     return withStatus(
                             hidden.stream()
                                     .filter(one -> makers.makes(party.id(), one.productId()))

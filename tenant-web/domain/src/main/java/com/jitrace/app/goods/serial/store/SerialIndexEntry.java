@@ -10,7 +10,7 @@ public record SerialIndexEntry(long high, int low, int item) implements Comparab
     }
 
     byte[] hash() {
-        return ByteBuffer.allocate(SerialSecret.HASH_BYTES)
+        return ByteBuffer.allocate(SerialCipher.HASH_BYTES)
                 .putLong(high)
                 .putInt(low)
                 .array();

@@ -95,7 +95,7 @@ public class SerialIndexRepository {
     }
 
     /** The items with these serials. A serial without a GTIN also finds those that have its text beside one. */
-    public List<Bound> find(SerialSecret secret, Collection<PrintedSerial> serials) {
+    public List<Bound> find(SerialCipher secret, Collection<PrintedSerial> serials) {
         Function<String, byte[]> hasher = secret.hasher();
         List<Bound> found = new ArrayList<>();
         for (List<PrintedSerial> some : portions(List.copyOf(serials))) {
@@ -131,7 +131,7 @@ public class SerialIndexRepository {
     }
 
     /** Those of these serials that name an item, also as a mark that was adopted without its lot. */
-    public Set<PrintedSerial> taken(SerialSecret secret, Collection<PrintedSerial> serials) {
+    public Set<PrintedSerial> taken(SerialCipher secret, Collection<PrintedSerial> serials) {
         Set<PrintedSerial> known = find(
                         secret,
                         serials.stream()
@@ -160,7 +160,7 @@ public class SerialIndexRepository {
     Optional<ItemWithBlock> findRandom(Function<String, byte[]> hasher, PrintedSerial serial) {
         return Sql.of(
                         "SELECT i.ref, i.item_index, b.sealed FROM serial_index i JOIN serial_adoption a ON a.ref = i.ref JOIN serial_block b ON b.ref = i.ref AND b.number = i.item_index DIV ? WHERE i.hash = ? AND i.gtin = ? AND NOT a.guessable",
-                        SerialSecret.BLOCK_SERIALS,
+                        SerialCipher.BLOCK_SERIALS,
                         hasher.apply(serial.text()),
                         scope(serial))
                 .first(

@@ -25,7 +25,7 @@ public class SerialTextReader {
 
     private record BlockName(String anchor, int number) {}
 
-    private final Cache<OrganisationId, SerialSecret> secrets = Caffeine.newBuilder()
+    private final Cache<OrganisationId, SerialCipher> secrets = Caffeine.newBuilder()
             .maximumSize(BRANDS_MAX)
             .expireAfterAccess(KEPT_UNUSED)
             .build();
@@ -50,10 +50,10 @@ public class SerialTextReader {
     }
 
     /** Empty for a brand that never adopted a serial. */
-    public Optional<SerialSecret> secret(OrganisationId brand) {
+    public Optional<SerialCipher> secret(OrganisationId brand) {
         return Optional.ofNullable(secrets.getIfPresent(brand))
                 .or(() -> serialTextRepository.wrappedKey().map(wrapped -> {
-                    SerialSecret secret = new SerialSecret(keyring.unwrapSecret(brand, KEY_KIND, "", wrapped));
+                    SerialCipher secret = new SerialCipher(keyring.unwrapSecret(brand, KEY_KIND, "", wrapped));
                     secrets.put(brand, secret);
                     return secret;
                 }));
@@ -69,7 +69,7 @@ public class SerialTextReader {
     /** By their numbers. */
     public NavigableMap<Integer, List<SerialRow>> blocks(
             OrganisationId brand, SerialAdoption adoption, int first, int blocksMax) {
-        SerialSecret secret = secret(brand).orElseThrow();
+        SerialCipher secret = secret(brand).orElseThrow();
         NavigableMap<Integer, List<SerialRow>> all = new TreeMap<>();
         serialTextRepository
                 .blocks(adoption.ref(), first, blocksMax)
@@ -78,10 +78,10 @@ public class SerialTextReader {
     }
 
     public SerialRow ofItem(OrganisationId brand, SerialAdoption adoption, int index) {
-        return block(brand, adoption, index / SerialSecret.BLOCK_SERIALS).get(index % SerialSecret.BLOCK_SERIALS);
+        return block(brand, adoption, index / SerialCipher.BLOCK_SERIALS).get(index % SerialCipher.BLOCK_SERIALS);
     }
 
-    void remember(SerialSecret secret, SerialAdoption adoption, int number, byte[] sealed) {
+    void remember(SerialCipher secret, SerialAdoption adoption, int number, byte[] sealed) {
         blocks.put(new BlockName(adoption.anchor(), number), secret.open(adoption, number, sealed));
     }
 }

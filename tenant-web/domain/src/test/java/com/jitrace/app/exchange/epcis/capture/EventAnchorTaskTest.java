@@ -41,7 +41,7 @@ class EventAnchorTaskTest {
         runUntilIdle(new EventAnchorTask(
                 application.the(UnitOfWork.class),
                 application.the(CaptureSenderContext.class),
-                new NoteSignerFinder(application.the(OrganisationDirectory.class), new ChainRulesVersion(3)),
+                new SigningPartyFinder(application.the(OrganisationDirectory.class), new ChainRulesVersion(3)),
                 application.the(Outbox.class),
                 application.the(CaptureFinisher.class),
                 application.the(EpcisAnchorRepository.class),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.goods.lot.LotDates;
-import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.StepAction;
 import java.time.LocalDate;
 import java.util.Optional;
 import java.util.Set;
@@ -26,14 +26,14 @@ class EpcisStepPlanTest {
 
     @Test
     void aStepThatAnEarlierVersionStoredGoesOn() {
-        EventStep step = EventStep.read("""
+        EpcisEventStep step = EpcisEventStep.read("""
                 {"place":1,"kind":"RELEASE","codes":[],"units":[],"other":"L1","region":"","city":"","at":1,
                  "order":"","despatch":"","expires":"2039-01-31"}""");
 
         assertThat(step.action())
-                .isEqualTo(Action.Release.of(
+                .isEqualTo(StepAction.Release.of(
                         "L1",
                         new LotDates(Optional.empty(), Optional.of(LocalDate.of(2039, 1, 31)), Optional.empty())));
-        assertThat(EventStep.read(step.text())).isEqualTo(step);
+        assertThat(EpcisEventStep.read(step.text())).isEqualTo(step);
     }
 }

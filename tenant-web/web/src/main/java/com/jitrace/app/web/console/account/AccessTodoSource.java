@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.PasswordResetService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.grantor.UnconfirmedAccessFinder;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.Dependent;
@@ -18,18 +18,18 @@ class AccessTodoSource implements TodoSource {
     private final UnconfirmedAccessFinder unconfirmedAccessFinder;
     private final PasswordResetService passwordResetService;
     private final AccountService accountService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     AccessTodoSource(
             UnconfirmedAccessFinder unconfirmedAccessFinder,
             PasswordResetService passwordResetService,
             AccountService accountService,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.unconfirmedAccessFinder = unconfirmedAccessFinder;
         this.passwordResetService = passwordResetService;
         this.accountService = accountService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @Override
@@ -37,13 +37,13 @@ class AccessTodoSource implements TodoSource {
         if (who.has(Role.OPERATOR)) {
             return passwordResetService.toConfirm().stream()
                     .map(link -> new Todo(
-                            shell.say("password.link-waiting", link.organisation()),
+                            consolePageContext.say("password.link-waiting", link.organisation()),
                             "/console/organisations.xhtml",
                             true))
                     .toList();
         }
         List<Todo> all = unconfirmedAccessFinder.of(who.organisation()).stream()
-                .map(lapse -> new Todo(shell.say("notice." + lapse.notification()), lapse.page(), true))
+                .map(lapse -> new Todo(consolePageContext.say("notice." + lapse.notification()), lapse.page(), true))
                 .distinct()
                 .toList();
         return all.isEmpty()

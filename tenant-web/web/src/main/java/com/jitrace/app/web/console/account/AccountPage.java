@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.KeyRequest;
 import com.jitrace.app.organisation.account.OwnPasswordService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public class AccountPage {
     private final OwnPasswordService ownPasswordService;
     private final CurrentUser user;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private String old = "";
     private String wanted = "";
     private String label = "";
@@ -40,10 +40,10 @@ public class AccountPage {
     private AccountService accountService;
 
     @Inject
-    AccountPage(OwnPasswordService ownPasswordService, CurrentUser user, Shell shell) {
+    AccountPage(OwnPasswordService ownPasswordService, CurrentUser user, ConsolePageContext consolePageContext) {
         this.ownPasswordService = ownPasswordService;
         this.user = user;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public record Choice(String id, String label) {}
@@ -60,12 +60,12 @@ public class AccountPage {
     public @Nullable String changePassword() {
         Optional<String> fault = ownPasswordService.changePassword(old, wanted);
         if (fault.isPresent()) {
-            return shell.refuse(shell.say(fault.get()));
+            return consolePageContext.refuse(consolePageContext.say(fault.get()));
         }
         // the change ended this session too, so the message and the language for the sign-in page need a new one
-        String language = shell.text().language().tag();
-        shell.signOut();
-        return shell.go("signin", "password.changed") + "&lang=" + language;
+        String language = consolePageContext.text().language().tag();
+        consolePageContext.signOut();
+        return consolePageContext.go("signin", "password.changed") + "&lang=" + language;
     }
 
     public List<ApiKeyService.Key> keys() {
@@ -75,22 +75,22 @@ public class AccountPage {
     public String purposes(ApiKeyService.Key key) {
         return key.scopes().stream()
                 .sorted()
-                .map(scope -> shell.say("scope." + scope.name()))
+                .map(scope -> consolePageContext.say("scope." + scope.name()))
                 .collect(Collectors.joining(", "));
     }
 
     public String lastUse(ApiKeyService.Key key) {
-        return key.usedAt() == 0 ? shell.say("keys.unused") : shell.minute(key.usedAt());
+        return key.usedAt() == 0 ? consolePageContext.say("keys.unused") : consolePageContext.minute(key.usedAt());
     }
 
     public @Nullable String rotate(String id) {
         secret = apiKeyService.rotate(id).orElse("");
-        return secret.isEmpty() ? shell.refuse(shell.say("keys.not-rotated")) : null;
+        return secret.isEmpty() ? consolePageContext.refuse(consolePageContext.say("keys.not-rotated")) : null;
     }
 
     public List<Choice> scopeChoices() {
         return Arrays.stream(ApiKeyScope.values())
-                .map(scope -> new Choice(scope.name(), shell.say("scope." + scope.name())))
+                .map(scope -> new Choice(scope.name(), consolePageContext.say("scope." + scope.name())))
                 .toList();
     }
 
@@ -106,11 +106,11 @@ public class AccountPage {
                 || chosen.isEmpty()
                 || days < 1
                 || days > KeyRequest.VALID_MAX.toDays()) {
-            return shell.refuse(shell.say("keys.incomplete", KeyRequest.VALID_MAX.toDays()));
+            return consolePageContext.refuse(consolePageContext.say("keys.incomplete", KeyRequest.VALID_MAX.toDays()));
         }
         Optional<String> key = apiKeyService.create(new KeyRequest(label, chosen, Duration.ofDays(days)));
         secret = key.orElse("");
-        return key.isPresent() ? null : shell.refuse(shell.say("keys.too-many"));
+        return key.isPresent() ? null : consolePageContext.refuse(consolePageContext.say("keys.too-many"));
     }
 
     /** The secret of the new key; shown only in this answer. */
@@ -120,8 +120,8 @@ public class AccountPage {
 
     public @Nullable String revoke(String id) {
         return apiKeyService.revokeOwn(id)
-                ? shell.go("account", "keys.revoked")
-                : shell.refuse(shell.say("keys.unknown"));
+                ? consolePageContext.go("account", "keys.revoked")
+                : consolePageContext.refuse(consolePageContext.say("keys.unknown"));
     }
 
     public List<String> getScopes() {

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.account;
 import com.jitrace.app.governance.ApplicantStatusService;
 import com.jitrace.app.governance.ApplicantStatusService.Stage;
 import com.jitrace.app.governance.BrandApplication;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
 public class ApplicationPage {
     private final ApplicantStatusService applicantStatusService;
     private final AnonymousRateLimits rateLimits;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable Optional<ApplicantStatusService.Standing> standing;
     private String login = "";
 
     @Inject
-    ApplicationPage(ApplicantStatusService applicantStatusService, AnonymousRateLimits rateLimits, Shell shell) {
+    ApplicationPage(ApplicantStatusService applicantStatusService, AnonymousRateLimits rateLimits, ConsolePageContext consolePageContext) {
         this.applicantStatusService = applicantStatusService;
         this.rateLimits = rateLimits;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /**
@@ -63,7 +63,7 @@ public class ApplicationPage {
         return now == Stage.DECLINED
                 ? List.of()
                 : Stream.of(Stage.RECEIVED, Stage.PROVED, Stage.ADMITTED, Stage.OPENED)
-                        .map(step -> new Step(shell.say("application.step." + step), state(step, now)))
+                        .map(step -> new Step(consolePageContext.say("application.step." + step), state(step, now)))
                         .toList();
     }
 
@@ -86,12 +86,12 @@ public class ApplicationPage {
             return "";
         }
         return switch (Stage.valueOf(stage())) {
-            case RECEIVED -> shell.say("application.now.RECEIVED", application.domain());
+            case RECEIVED -> consolePageContext.say("application.now.RECEIVED", application.domain());
             case OPENED ->
                 isLoginTaken()
-                        ? shell.say("application.now.OPENED", application.login())
-                        : shell.say("application.now.OPENED-other");
-            default -> shell.say("application.now." + stage());
+                        ? consolePageContext.say("application.now.OPENED", application.login())
+                        : consolePageContext.say("application.now.OPENED-other");
+            default -> consolePageContext.say("application.now." + stage());
         };
     }
 
@@ -108,7 +108,7 @@ public class ApplicationPage {
     /** How many operators have signed, in words. */
     public String signatures() {
         return standing()
-                .map(known -> shell.say("application.signatures", known.signed(), known.needed()))
+                .map(known -> consolePageContext.say("application.signatures", known.signed(), known.needed()))
                 .orElse("");
     }
 
@@ -119,38 +119,38 @@ public class ApplicationPage {
 
     /** The address of this page, which the applicant should keep. */
     public String address() {
-        return shell.site() + "/console/application.xhtml?key=" + getKey();
+        return consolePageContext.site() + "/console/application.xhtml?key=" + getKey();
     }
 
     public @Nullable String look() {
-        long wait = rateLimits.lookForProof(shell.address());
+        long wait = rateLimits.lookForProof(consolePageContext.address());
         if (wait > 0) {
-            return shell.refuse(shell.say("apply.wait", wait));
+            return consolePageContext.refuse(consolePageContext.say("apply.wait", wait));
         }
         standing = applicantStatusService.prove(getKey());
         return stage().equals(Stage.RECEIVED.name())
-                ? shell.refuse(shell.say("application.not-found"))
+                ? consolePageContext.refuse(consolePageContext.say("application.not-found"))
                 : go("application.found");
     }
 
     public @Nullable String open() {
-        long wait = rateLimits.useLink(shell.address());
+        long wait = rateLimits.useLink(consolePageContext.address());
         if (wait > 0) {
-            return shell.refuse(shell.say("apply.wait", wait));
+            return consolePageContext.refuse(consolePageContext.say("apply.wait", wait));
         }
         ApplicantStatusService.Opening outcome = applicantStatusService.open(getKey(), login);
         return outcome instanceof ApplicantStatusService.NotInvited not
-                ? shell.refuse(shell.say(not.code()))
+                ? consolePageContext.refuse(consolePageContext.say(not.code()))
                 : "/console/join.xhtml?faces-redirect=true&token=" + ((ApplicantStatusService.Invited) outcome).token();
     }
 
     private String go(String notice) {
-        return shell.go("application", notice) + "&key=" + getKey();
+        return consolePageContext.go("application", notice) + "&key=" + getKey();
     }
 
     /** Read from the request itself, from the address or the form: which fields the page has depends on it before Faces reads them. */
     public String getKey() {
-        return shell.parameter("key");
+        return consolePageContext.parameter("key");
     }
 
     public String getLogin() {

@@ -6,7 +6,7 @@ import com.jitrace.app.governance.customer.LicencePlan;
 import com.jitrace.app.governance.customer.PublicLicenceService;
 import com.jitrace.app.organisation.domainvalidation.DomainName;
 import com.jitrace.app.organisation.mail.MailRecipient;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.chain.adapter.http.ReadInterface;
 import jakarta.annotation.PostConstruct;
@@ -41,7 +41,7 @@ public class ApplyPage {
 
     private final BrandApplicationService brandApplicationService;
     private final AnonymousRateLimits rateLimits;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final ReadInterface chain;
     private String legalName = "";
     private String registrationNumber = "";
@@ -59,20 +59,20 @@ public class ApplyPage {
     ApplyPage(
             BrandApplicationService brandApplicationService,
             AnonymousRateLimits rateLimits,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             ReadInterface chain,
             PublicLicenceService publicLicenceService) {
         this.publicLicenceService = publicLicenceService;
         this.chain = chain;
         this.brandApplicationService = brandApplicationService;
         this.rateLimits = rateLimits;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
     void load() {
         plans = publicLicenceService.plans();
-        plans.stream().filter(plan -> plan.id().equals(shell.parameter("plan"))).forEach(plan -> codes = plan.codes());
+        plans.stream().filter(plan -> plan.id().equals(consolePageContext.parameter("plan"))).forEach(plan -> codes = plan.codes());
     }
 
     public List<LicencePlan> plans() {
@@ -88,11 +88,11 @@ public class ApplyPage {
     }
 
     public @Nullable String apply() {
-        long wait = rateLimits.apply(shell.address());
+        long wait = rateLimits.apply(consolePageContext.address());
         if (wait > 0) {
-            return shell.refuse(shell.say("apply.wait", wait));
+            return consolePageContext.refuse(consolePageContext.say("apply.wait", wait));
         }
-        Optional<MailRecipient> to = MailRecipient.read(mail, shell.text().language());
+        Optional<MailRecipient> to = MailRecipient.read(mail, consolePageContext.text().language());
         if (to.isEmpty() && !mail.isBlank()) {
             mark("mail.address-bad");
             return null;
@@ -103,7 +103,7 @@ public class ApplyPage {
                 ? brandApplicationService.applyAsPartner(wish, to)
                 : brandApplicationService.apply(wish, to);
         if (outcome instanceof BrandApplicationService.Applied applied) {
-            return shell.go("application", "application.keep") + "&key=" + applied.key();
+            return consolePageContext.go("application", "application.keep") + "&key=" + applied.key();
         }
         ((BrandApplicationService.NotApplied) outcome).codes().forEach(this::mark);
         return null;
@@ -111,7 +111,7 @@ public class ApplyPage {
 
     /** Shows a fault at its field. */
     private void mark(String code) {
-        String sentence = shell.say(code);
+        String sentence = consolePageContext.say(code);
         FacesContext.getCurrentInstance()
                 .addMessage(
                         Optional.ofNullable(FIELDS.get(code))

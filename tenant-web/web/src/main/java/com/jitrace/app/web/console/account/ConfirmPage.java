@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.account;
 import com.jitrace.app.organisation.factor.FactorChallengeService;
 import com.jitrace.app.organisation.factor.SessionAssuranceService;
 import com.jitrace.app.organisation.session.RequestOrigin;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -20,20 +20,20 @@ public class ConfirmPage {
 
     private final FactorChallengeService factorChallengeService;
     private final SessionAssuranceService sessionAssuranceService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     ConfirmPage(
             FactorChallengeService factorChallengeService,
             SessionAssuranceService sessionAssuranceService,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.factorChallengeService = factorChallengeService;
         this.sessionAssuranceService = sessionAssuranceService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public @Nullable String passkey() {
-        return show(() -> factorChallengeService.passkey(shell.parameter("answer")));
+        return show(() -> factorChallengeService.passkey(consolePageContext.parameter("answer")));
     }
 
     public @Nullable String enter() {
@@ -45,13 +45,13 @@ public class ConfirmPage {
                 == SessionAssuranceService.Level.MUST_SHOW;
         Optional<String> refusal = factor.get();
         if (refusal.isPresent()) {
-            return shell.refuse(shell.say(refusal.get()));
+            return consolePageContext.refuse(consolePageContext.say(refusal.get()));
         }
-        if (shell.parameter("then").equals("factors")) {
+        if (consolePageContext.parameter("then").equals("factors")) {
             return "/console/factors.xhtml?faces-redirect=true";
         }
         done = true;
-        return signingIn ? shell.start() : null;
+        return signingIn ? consolePageContext.start() : null;
     }
 
     public boolean isDone() {

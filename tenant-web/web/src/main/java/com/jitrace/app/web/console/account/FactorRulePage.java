@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.account;
 
 import com.jitrace.app.organisation.factor.FactorPolicyService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -15,12 +15,12 @@ public class FactorRulePage {
     private @Nullable Set<String> having;
 
     private final FactorPolicyService factorPolicyService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    FactorRulePage(FactorPolicyService factorPolicyService, Shell shell) {
+    FactorRulePage(FactorPolicyService factorPolicyService, ConsolePageContext consolePageContext) {
         this.factorPolicyService = factorPolicyService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public boolean isRequired() {
@@ -36,7 +36,7 @@ public class FactorRulePage {
 
     public @Nullable String require(String required) {
         return factorPolicyService.require(Boolean.parseBoolean(required))
-                ? shell.go("team", "factors.saved")
-                : shell.refuse(shell.say("factors.own-first"));
+                ? consolePageContext.go("team", "factors.saved")
+                : consolePageContext.refuse(consolePageContext.say("factors.own-first"));
     }
 }

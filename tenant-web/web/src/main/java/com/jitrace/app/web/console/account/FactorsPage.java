@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.factor.SecondFactor;
 import com.jitrace.app.organisation.factor.SecondFactorService;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.web.console.layout.QrPicture;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -35,7 +35,7 @@ public class FactorsPage {
     private final PasskeyVerifier passkeyVerifier;
     private final AccountService accountService;
     private final CurrentUser user;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     FactorsPage(
@@ -43,12 +43,12 @@ public class FactorsPage {
             PasskeyVerifier passkeyVerifier,
             AccountService accountService,
             CurrentUser user,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.secondFactorService = secondFactorService;
         this.passkeyVerifier = passkeyVerifier;
         this.accountService = accountService;
         this.user = user;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     private List<SecondFactor> own() {
@@ -105,7 +105,7 @@ public class FactorsPage {
 
     public String secret() {
         if (secret.isEmpty()) {
-            secret = secondFactorService.appSecret(shell.parameter("secret"));
+            secret = secondFactorService.appSecret(consolePageContext.parameter("secret"));
         }
         return secret;
     }
@@ -119,7 +119,7 @@ public class FactorsPage {
     }
 
     public @Nullable String addPasskey() {
-        return told(secondFactorService.addPasskey(label, shell.parameter("answer")));
+        return told(secondFactorService.addPasskey(label, consolePageContext.parameter("answer")));
     }
 
     public @Nullable String addApp() {
@@ -136,13 +136,13 @@ public class FactorsPage {
 
     private @Nullable String told(SecondFactorService.Change change) {
         if (change instanceof SecondFactorService.NotChanged not) {
-            return shell.refuse(shell.say(not.code()));
+            return consolePageContext.refuse(consolePageContext.say(not.code()));
         }
         own = null;
         label = "";
         secret = secondFactorService.appSecret("");
         recoveryCodes = ((SecondFactorService.Changed) change).recoveryCodes();
-        return recoveryCodes.isEmpty() ? shell.go("factors", "factors.saved") : null;
+        return recoveryCodes.isEmpty() ? consolePageContext.go("factors", "factors.saved") : null;
     }
 
     public String getLabel() {

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.account;
 
 import com.jitrace.app.organisation.account.PasswordLinkService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -17,19 +17,19 @@ public class ForgotPage {
 
     private final PasswordLinkService passwordLinkService;
     private final AnonymousRateLimits rateLimits;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    ForgotPage(PasswordLinkService passwordLinkService, AnonymousRateLimits rateLimits, Shell shell) {
+    ForgotPage(PasswordLinkService passwordLinkService, AnonymousRateLimits rateLimits, ConsolePageContext consolePageContext) {
         this.passwordLinkService = passwordLinkService;
         this.rateLimits = rateLimits;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public @Nullable String send() {
-        long wait = rateLimits.useLink(shell.address());
+        long wait = rateLimits.useLink(consolePageContext.address());
         if (wait > 0) {
-            return shell.refuse(shell.say("apply.wait", wait));
+            return consolePageContext.refuse(consolePageContext.say("apply.wait", wait));
         }
         passwordLinkService.sendTo(name.strip());
         asked = true;

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.account;
 
 import com.jitrace.app.organisation.account.InvitationService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -16,8 +16,8 @@ public class JoinPage extends PasswordLinkForm {
     private final InvitationService invitationService;
 
     @Inject
-    JoinPage(InvitationService invitationService, AnonymousRateLimits rateLimits, Shell shell) {
-        super(rateLimits, shell);
+    JoinPage(InvitationService invitationService, AnonymousRateLimits rateLimits, ConsolePageContext consolePageContext) {
+        super(rateLimits, consolePageContext);
         this.invitationService = invitationService;
     }
 

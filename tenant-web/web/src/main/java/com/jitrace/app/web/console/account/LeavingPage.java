@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import com.jitrace.app.web.security.PageAccess;
@@ -28,18 +28,18 @@ public class LeavingPage implements TodoSource {
     private final DataExportService dataExportService;
     private final OrganisationEndService organisationEndService;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     LeavingPage(
             DataExportService dataExportService,
             OrganisationEndService organisationEndService,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.dataExportService = dataExportService;
         this.organisationEndService = organisationEndService;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @Override
@@ -54,24 +54,24 @@ public class LeavingPage implements TodoSource {
     /** A sentence about the announced end, or "". */
     public String end() {
         long at = organisationEndService.readEnd();
-        return at == 0 ? "" : shell.say("notice.security.end", shell.minute(at));
+        return at == 0 ? "" : consolePageContext.say("notice.security.end", consolePageContext.minute(at));
     }
 
     /** A sentence about the newest export, or "". */
     public String state() {
         return dataExportService.isAsked()
-                ? shell.say("leaving.NEEDS_APPROVAL")
+                ? consolePageContext.say("leaving.NEEDS_APPROVAL")
                 : dataExportService
                         .newest()
                         .map(job -> switch (job.state()) {
-                            case WAITING, RUNNING -> shell.say("leaving.STARTED");
-                            case FAILED -> shell.say(job.reason(), job.argument());
+                            case WAITING, RUNNING -> consolePageContext.say("leaving.STARTED");
+                            case FAILED -> consolePageContext.say(job.reason(), job.argument());
                             case DONE, CANCELLED ->
                                 job.result()
-                                        .map(file -> shell.say(
+                                        .map(file -> consolePageContext.say(
                                                 "leaving.ready",
-                                                shell.minute(job.endedAt()),
-                                                shell.minute(file.until())))
+                                                consolePageContext.minute(job.endedAt()),
+                                                consolePageContext.minute(file.until())))
                                         .orElse("");
                         })
                         .orElse("");
@@ -83,28 +83,28 @@ public class LeavingPage implements TodoSource {
 
     public @Nullable String act(String what) throws IOException {
         return switch (what) {
-            case "export" -> shell.go("leaving", "leaving." + dataExportService.ask());
+            case "export" -> consolePageContext.go("leaving", "leaving." + dataExportService.ask());
             case "site" -> exportWithSite();
             case "fetch" -> fetch();
             case "stay" -> {
                 organisationEndService.withdraw();
-                yield shell.go("leaving", "leaving.stays");
+                yield consolePageContext.go("leaving", "leaving.stays");
             }
-            default -> shell.refuse(shell.say("error.409.text"));
+            default -> consolePageContext.refuse(consolePageContext.say("error.409.text"));
         };
     }
 
     private @Nullable String exportWithSite() {
         DataExportService.Asking asking = dataExportService.askWithSite();
         return asking == DataExportService.Asking.SITE_TOO_LARGE
-                ? shell.refuse(shell.say("leaving." + asking))
-                : shell.go("leaving", "leaving." + asking);
+                ? consolePageContext.refuse(consolePageContext.say("leaving." + asking))
+                : consolePageContext.go("leaving", "leaving." + asking);
     }
 
     private @Nullable String fetch() throws IOException {
         Optional<JobService.Readable> file = dataExportService.fetch();
         if (file.isEmpty()) {
-            return shell.refuse(shell.say("leaving.gone"));
+            return consolePageContext.refuse(consolePageContext.say("leaving.gone"));
         }
         Job.Result result = file.get().result();
         FacesContext faces = FacesContext.getCurrentInstance();
@@ -119,7 +119,7 @@ public class LeavingPage implements TodoSource {
 
     public @Nullable String announce() {
         return organisationEndService.announce(pageAddress.text("name"))
-                ? shell.go("leaving", "leaving.announced")
-                : shell.refuse(shell.say("leaving.name-wrong"));
+                ? consolePageContext.go("leaving", "leaving.announced")
+                : consolePageContext.refuse(consolePageContext.say("leaving.name-wrong"));
     }
 }

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.restore.LostLotService;
 import com.jitrace.app.sync.release.UnnamedLotQueries;
 import com.jitrace.app.text.ItemNumberRange;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.RequestScoped;
@@ -33,7 +33,7 @@ public class LostLotsList implements TodoSource {
     private final RestorePage page;
     private final GoodsNameQueries goodsNameQueries;
     private final CurrentUser user;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable List<Row> rows;
     private boolean cutOff;
 
@@ -43,18 +43,18 @@ public class LostLotsList implements TodoSource {
             RestorePage page,
             GoodsNameQueries goodsNameQueries,
             CurrentUser user,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.lostLotService = lostLotService;
         this.page = page;
         this.goodsNameQueries = goodsNameQueries;
         this.user = user;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @Override
     public List<Todo> forPerson(SignedInUser who) {
         return concerns(who) && !page.isOpen() && lostLotService.anyToName()
-                ? List.of(new Todo(shell.say("restore.task.lots"), "/console/restore.xhtml"))
+                ? List.of(new Todo(consolePageContext.say("restore.task.lots"), "/console/restore.xhtml"))
                 : List.of();
     }
 
@@ -106,7 +106,7 @@ public class LostLotsList implements TodoSource {
         int shown = ranges.getFirst().lotRecalled() ? ranges.size() : RANGES_SHOWN_MAX;
         return ranges.stream()
                 .limit(shown)
-                .map(range -> new ItemNumberRange(range.ref(), range.firstIndex(), range.lastIndex()).in(shell.text()))
+                .map(range -> new ItemNumberRange(range.ref(), range.firstIndex(), range.lastIndex()).in(consolePageContext.text()))
                 .collect(Collectors.joining(", ", "", ranges.size() > shown ? " …" : ""));
     }
 }

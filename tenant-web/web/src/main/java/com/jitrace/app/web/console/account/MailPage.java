@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.mail.MailRecipient;
 import com.jitrace.app.organisation.mail.QueuedMail;
 import com.jitrace.app.web.console.layout.Navigation;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -28,7 +28,7 @@ public class MailPage {
     private final MailPreferenceService mailPreferenceService;
     private final MailQueue queue;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final Navigation navigation;
 
     @Inject
@@ -36,13 +36,13 @@ public class MailPage {
             MailPreferenceService mailPreferenceService,
             MailQueue queue,
             PageAddress pageAddress,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             Navigation navigation) {
         this.navigation = navigation;
         this.mailPreferenceService = mailPreferenceService;
         this.queue = queue;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** Whether this installation sends mail. */
@@ -74,23 +74,23 @@ public class MailPage {
     }
 
     public @Nullable String ask() {
-        Optional<MailRecipient> to = MailRecipient.read(address, shell.text().language());
+        Optional<MailRecipient> to = MailRecipient.read(address, consolePageContext.text().language());
         if (to.isEmpty()) {
-            return shell.refuseAt("address", shell.say("mail.address-bad"));
+            return consolePageContext.refuseAt("address", consolePageContext.say("mail.address-bad"));
         }
         Optional<String> refusal = mailPreferenceService.ask(to.get(), password);
-        return refusal.isPresent() ? shell.refuse(shell.say(refusal.get())) : shell.go("mail", "mail.asked");
+        return refusal.isPresent() ? consolePageContext.refuse(consolePageContext.say(refusal.get())) : consolePageContext.go("mail", "mail.asked");
     }
 
     public @Nullable String confirm(String token) {
         return mailPreferenceService.confirm(token)
-                ? shell.go("mail", "mail.confirmed")
-                : shell.refuse(shell.say("password.link-gone"));
+                ? consolePageContext.go("mail", "mail.confirmed")
+                : consolePageContext.refuse(consolePageContext.say("password.link-gone"));
     }
 
     public String remove() {
         mailPreferenceService.remove();
-        return shell.go("mail", "mail.removed");
+        return consolePageContext.go("mail", "mail.removed");
     }
 
     public String choose() {
@@ -98,8 +98,8 @@ public class MailPage {
                 topics().stream()
                         .collect(Collectors.toMap(
                                 topic -> topic, topic -> pageAddress.choice(topic.name(), box().pace(topic)))),
-                shell.text().language());
-        return shell.go("mail", "mail.saved");
+                consolePageContext.text().language());
+        return consolePageContext.go("mail", "mail.saved");
     }
 
     public String getAddress() {

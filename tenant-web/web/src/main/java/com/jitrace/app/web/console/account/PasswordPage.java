@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.account;
 
 import com.jitrace.app.organisation.account.PasswordLinkService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -15,8 +15,8 @@ public class PasswordPage extends PasswordLinkForm {
     private final PasswordLinkService passwordLinkService;
 
     @Inject
-    PasswordPage(PasswordLinkService passwordLinkService, AnonymousRateLimits rateLimits, Shell shell) {
-        super(rateLimits, shell);
+    PasswordPage(PasswordLinkService passwordLinkService, AnonymousRateLimits rateLimits, ConsolePageContext consolePageContext) {
+        super(rateLimits, consolePageContext);
         this.passwordLinkService = passwordLinkService;
     }
 

@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.signon.IdentityProviderException;
 import com.jitrace.app.organisation.signon.IdentityProviderKind;
 import com.jitrace.app.organisation.signon.SignOnSettingsService;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.security.signin.SignOnServlet;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.FacesContext;
@@ -33,7 +33,7 @@ public class ProviderPage {
     private final AllowedIdentityProviders settings;
     private final CurrentUser user;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     ProviderPage(
@@ -41,12 +41,12 @@ public class ProviderPage {
             AllowedIdentityProviders settings,
             CurrentUser user,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.signOnSettingsService = signOnSettingsService;
         this.settings = settings;
         this.user = user;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public String lastOrganisation() {
@@ -56,7 +56,7 @@ public class ProviderPage {
     }
 
     public String fault() {
-        return shell.say("provider." + pageAddress.choice("provider", IdentityProviderException.Reason.START_AGAIN));
+        return consolePageContext.say("provider." + pageAddress.choice("provider", IdentityProviderException.Reason.START_AGAIN));
     }
 
     public boolean isOffered() {
@@ -132,11 +132,11 @@ public class ProviderPage {
                 pageAddress.text("scopes"),
                 pageAddress.text("claim"),
                 groups));
-        return refusal.isPresent() ? shell.refuse(shell.say(refusal.get())) : shell.go("team", "provider.saved");
+        return refusal.isPresent() ? consolePageContext.refuse(consolePageContext.say(refusal.get())) : consolePageContext.go("team", "provider.saved");
     }
 
     public String disconnect() {
         signOnSettingsService.disconnect();
-        return shell.go("team", "provider.removed");
+        return consolePageContext.go("team", "provider.removed");
     }
 }

@@ -4,11 +4,11 @@ import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.restore.LostRecord;
+import com.jitrace.app.restore.RecordLostInRestore;
 import com.jitrace.app.restore.RestoreNoticeService;
 import com.jitrace.app.restore.RestoreReviewService;
 import com.jitrace.app.restore.SuspendedAccess;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.RequestScoped;
@@ -27,10 +27,10 @@ public class RestorePage implements TodoSource {
     private final RestoreReviewService restoreReviewService;
     private final AccountService accountService;
     private final CurrentUser user;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable List<RestoreNoticeService.Restore> restores;
     private @Nullable List<SuspendedAccess> suspended;
-    private @Nullable List<LostRecord> lost;
+    private @Nullable List<RecordLostInRestore> lost;
     private @Nullable Boolean administrator;
 
     @Inject
@@ -39,18 +39,18 @@ public class RestorePage implements TodoSource {
             RestoreReviewService restoreReviewService,
             AccountService accountService,
             CurrentUser user,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.restoreNoticeService = restoreNoticeService;
         this.restoreReviewService = restoreReviewService;
         this.accountService = accountService;
         this.user = user;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @Override
     public List<Todo> forPerson(SignedInUser who) {
         String task = who.has(Role.BRAND_ADMIN) ? "restore.task.brand" : "restore.task";
-        return isOpen() ? List.of(new Todo(shell.say(task), "/console/restore.xhtml", true)) : List.of();
+        return isOpen() ? List.of(new Todo(consolePageContext.say(task), "/console/restore.xhtml", true)) : List.of();
     }
 
     public boolean isRecent() {
@@ -121,7 +121,7 @@ public class RestorePage implements TodoSource {
         return suspended;
     }
 
-    public List<LostRecord> lost() {
+    public List<RecordLostInRestore> lost() {
         if (lost == null) {
             lost = isAdministrator() ? restoreReviewService.lost() : List.of();
         }
@@ -132,13 +132,13 @@ public class RestorePage implements TodoSource {
         return lost().size() == RestoreReviewService.LOST_ROWS_MAX;
     }
 
-    public String what(LostRecord record) {
+    public String what(RecordLostInRestore record) {
         return Stream.of("subject.", "act.")
                 .map(prefix -> prefix + record.type())
-                .filter(shell.text()::has)
+                .filter(consolePageContext.text()::has)
                 .findFirst()
-                .map(key -> shell.say(key))
-                .orElseGet(() -> shell.say("restore.other", record.type()));
+                .map(key -> consolePageContext.say(key))
+                .orElseGet(() -> consolePageContext.say("restore.other", record.type()));
     }
 
     public String confirm(String id) {
@@ -154,13 +154,13 @@ public class RestorePage implements TodoSource {
             case "all" -> decided(restoreReviewService.confirmAll(), "restore.confirmed");
             case "close" ->
                 restoreReviewService.close()
-                        ? shell.go("restore", "restore.closed")
-                        : shell.refuse(shell.say("restore.decide-first"));
-            default -> shell.refuse(shell.say("error.409.text"));
+                        ? consolePageContext.go("restore", "restore.closed")
+                        : consolePageContext.refuse(consolePageContext.say("restore.decide-first"));
+            default -> consolePageContext.refuse(consolePageContext.say("error.409.text"));
         };
     }
 
     private String decided(boolean found, String message) {
-        return shell.go("restore", found ? message : "restore.decided");
+        return consolePageContext.go("restore", found ? message : "restore.decided");
     }
 }

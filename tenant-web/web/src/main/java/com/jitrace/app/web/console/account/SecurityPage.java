@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.account;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLogService;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -19,20 +19,20 @@ public class SecurityPage {
 
     private final SecurityLogService securityLogService;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    SecurityPage(SecurityLogService securityLogService, PageAddress pageAddress, Shell shell) {
+    SecurityPage(SecurityLogService securityLogService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.securityLogService = securityLogService;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public record Choice(String value, String label) {}
 
     public List<Choice> kinds() {
         return Stream.of(SecurityEvent.Kind.values())
-                .map(kind -> new Choice(kind.name(), shell.say("security." + kind)))
+                .map(kind -> new Choice(kind.name(), consolePageContext.say("security." + kind)))
                 .toList();
     }
 
@@ -43,7 +43,7 @@ public class SecurityPage {
     public @Nullable String check() {
         SecurityLogService.Check check = securityLogService.check();
         return check.whole()
-                ? shell.go("security", "security.whole", check.entries())
-                : shell.refuse(shell.say("security.broken", check.entries()));
+                ? consolePageContext.go("security", "security.whole", check.entries())
+                : consolePageContext.refuse(consolePageContext.say("security.broken", check.entries()));
     }
 }

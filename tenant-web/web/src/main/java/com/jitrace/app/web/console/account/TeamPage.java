@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.PasswordResetService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.mail.MailRecipient;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public class TeamPage {
     private final TeamService teamService;
     private final CurrentUser user;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private String login = "";
     private String name = "";
     private List<String> roles = List.of();
@@ -42,10 +42,10 @@ public class TeamPage {
 
     @Inject
     @SuppressWarnings("NullAway.Init")
-    TeamPage(TeamService teamService, CurrentUser user, Shell shell) {
+    TeamPage(TeamService teamService, CurrentUser user, ConsolePageContext consolePageContext) {
         this.teamService = teamService;
         this.user = user;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public record Row(
@@ -90,32 +90,32 @@ public class TeamPage {
 
     public List<Expected> expected() {
         return teamService.expected().stream()
-                .map(e -> new Expected(e.login(), e.name(), words(e.roles()), shell.minute(e.until()), e.invitedBy()))
+                .map(e -> new Expected(e.login(), e.name(), words(e.roles()), consolePageContext.minute(e.until()), e.invitedBy()))
                 .toList();
     }
 
     public List<Choice> choices() {
         return teamService.roles().stream()
                 .sorted()
-                .map(role -> new Choice(role.name(), shell.say("role." + role.name())))
+                .map(role -> new Choice(role.name(), consolePageContext.say("role." + role.name())))
                 .toList();
     }
 
     private String words(Collection<Role> held) {
         return held.stream()
                 .sorted()
-                .map(role -> shell.say("role." + role.name()))
+                .map(role -> consolePageContext.say("role." + role.name()))
                 .collect(Collectors.joining(", "));
     }
 
     public @Nullable String invite() {
-        Optional<MailRecipient> to = MailRecipient.read(mail, shell.text().language());
+        Optional<MailRecipient> to = MailRecipient.read(mail, consolePageContext.text().language());
         if (to.isEmpty() && !mail.isBlank()) {
-            return shell.refuseAt("mail", shell.say("mail.address-bad"));
+            return consolePageContext.refuseAt("mail", consolePageContext.say("mail.address-bad"));
         }
         TeamService.Change outcome = teamService.invite(login.trim(), name.trim(), chosen(), to);
         if (outcome instanceof TeamService.Invited invited) {
-            link = shell.site() + "/console/join.xhtml?token=" + invited.token();
+            link = consolePageContext.site() + "/console/join.xhtml?token=" + invited.token();
             return null;
         }
         return told(outcome, "team.mailed");
@@ -130,7 +130,7 @@ public class TeamPage {
     }
 
     public @Nullable String revoke(String id) {
-        return apiKeyService.revokeAny(id) ? shell.go("team", "keys.revoked") : shell.refuse(shell.say("keys.unknown"));
+        return apiKeyService.revokeAny(id) ? consolePageContext.go("team", "keys.revoked") : consolePageContext.refuse(consolePageContext.say("keys.unknown"));
     }
 
     /** The link of the new invitation; shown only in this answer. */
@@ -143,10 +143,10 @@ public class TeamPage {
         PasswordResetService.Help outcome = passwordResetService.helpColleague(id);
         if (outcome instanceof PasswordResetService.Link made) {
             helped = made.login();
-            passwordLink = shell.site() + "/console/password.xhtml?token=" + made.token();
+            passwordLink = consolePageContext.site() + "/console/password.xhtml?token=" + made.token();
             return null;
         }
-        return shell.refuse(shell.say(((PasswordResetService.NoLink) outcome).code()));
+        return consolePageContext.refuse(consolePageContext.say(((PasswordResetService.NoLink) outcome).code()));
     }
 
     /** The sign-in name for which the password link was created. */
@@ -192,7 +192,7 @@ public class TeamPage {
     }
 
     private @Nullable String told(TeamService.Change outcome, String key) {
-        return outcome instanceof TeamService.NotDone not ? shell.refuse(shell.say(not.code())) : shell.go("team", key);
+        return outcome instanceof TeamService.NotDone not ? consolePageContext.refuse(consolePageContext.say(not.code())) : consolePageContext.go("team", key);
     }
 
     private Set<Role> chosen() {

@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.web.console.insight.FilterOption;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.RowSource;
 import com.jitrace.app.web.security.WebSettings;
 import jakarta.enterprise.context.RequestScoped;
@@ -64,7 +64,7 @@ public class AlertsPage {
     private final AlertQueries alertQueries;
     private final AccountService accountService;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final Map<String, String> assignees = new HashMap<>();
     private @Nullable List<AlertLine> first;
     private AlertQueries.@Nullable OpenAlerts open;
@@ -75,13 +75,13 @@ public class AlertsPage {
             AlertQueries alertQueries,
             AccountService accountService,
             PageAddress pageAddress,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             WebSettings settings) {
         this.settings = settings;
         this.alertQueries = alertQueries;
         this.accountService = accountService;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public RowSource<AlertLine> rows() {
@@ -135,16 +135,16 @@ public class AlertsPage {
                                 .byId(id)
                                 .map(SignedInUser::displayName)
                                 .orElse(""));
-        return new AlertLine(alert, new AlertWording(alert, shell.text()), assignee);
+        return new AlertLine(alert, new AlertWording(alert, consolePageContext.text()), assignee);
     }
 
     public List<FilterOption> states() {
-        return List.of(new FilterOption("decided", shell.say("alerts.decided")));
+        return List.of(new FilterOption("decided", consolePageContext.say("alerts.decided")));
     }
 
     public List<FilterOption> kinds() {
         return Stream.of(AlertKind.values())
-                .map(kind -> new FilterOption(kind.name(), shell.say("alert." + kind + ".title")))
+                .map(kind -> new FilterOption(kind.name(), consolePageContext.say("alert." + kind + ".title")))
                 .toList();
     }
 
@@ -156,6 +156,6 @@ public class AlertsPage {
 
     public List<FilterOption> assigneeOptions() {
         return List.of(
-                new FilterOption("me", shell.say("alerts.me")), new FilterOption("nobody", shell.say("alerts.nobody")));
+                new FilterOption("me", consolePageContext.say("alerts.me")), new FilterOption("nobody", consolePageContext.say("alerts.nobody")));
     }
 }

@@ -4,7 +4,7 @@ import com.jitrace.app.channel.casework.CaseDecision;
 import com.jitrace.app.channel.casework.CaseDecisionService;
 import com.jitrace.app.channel.casework.CaseStepResult;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -24,7 +24,7 @@ public class CloseAlertsBean {
     private final CaseDecisionService caseDecisionService;
     private final AlertsPage page;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final Clock clock;
 
     @Inject
@@ -32,12 +32,12 @@ public class CloseAlertsBean {
             CaseDecisionService caseDecisionService,
             AlertsPage page,
             PageAddress pageAddress,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             Clock clock) {
         this.caseDecisionService = caseDecisionService;
         this.page = page;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
         this.clock = clock;
     }
 
@@ -72,12 +72,12 @@ public class CloseAlertsBean {
 
     private @Nullable String after(Map<CaseStepResult, Long> outcomes) {
         if (outcomes.containsKey(CaseStepResult.WORDS)) {
-            return shell.refuseAt("reason", CaseStepResult.WORDS.in(shell.text()));
+            return consolePageContext.refuseAt("reason", CaseStepResult.WORDS.in(consolePageContext.text()));
         }
         long closed = outcomes.getOrDefault(CaseStepResult.DONE, 0L);
         return closed == 0
-                ? shell.refuse(shell.say("alerts.none-ticked"))
-                : shell.go(
+                ? consolePageContext.refuse(consolePageContext.say("alerts.none-ticked"))
+                : consolePageContext.go(
                         pageAddress.again(),
                         "alerts.closed",
                         closed,

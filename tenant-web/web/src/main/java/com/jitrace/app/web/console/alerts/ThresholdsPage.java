@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.alerts;
 import com.jitrace.app.channel.detection.ThresholdDryRun;
 import com.jitrace.app.channel.detection.ThresholdService;
 import com.jitrace.app.consumer.scananalysis.AlertThresholds;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class ThresholdsPage {
     private final ThresholdService thresholdService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable Map<String, String> typed;
     private @Nullable Boolean redByHand;
     private @Nullable ThresholdDryRun tried;
 
     @Inject
-    ThresholdsPage(ThresholdService thresholdService, Shell shell) {
+    ThresholdsPage(ThresholdService thresholdService, ConsolePageContext consolePageContext) {
         this.thresholdService = thresholdService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** The numbers by the names of their fields. */
@@ -62,7 +62,7 @@ public class ThresholdsPage {
     public @Nullable String save() {
         Optional<AlertThresholds> thresholds = valid();
         thresholds.ifPresent(thresholdService::save);
-        return thresholds.isPresent() ? shell.go("thresholds", "thresholds.saved") : null;
+        return thresholds.isPresent() ? consolePageContext.go("thresholds", "thresholds.saved") : null;
     }
 
     /** Empty when a field is refused. */
@@ -73,7 +73,7 @@ public class ThresholdsPage {
                 isRedByHand(),
                 number("divertedItems"),
                 number("divertedPercent"));
-        thresholds.faults().forEach(field -> shell.refuseAt(field, shell.say("thresholds.range." + field)));
+        thresholds.faults().forEach(field -> consolePageContext.refuseAt(field, consolePageContext.say("thresholds.range." + field)));
         return thresholds.faults().isEmpty() ? Optional.of(thresholds) : Optional.empty();
     }
 

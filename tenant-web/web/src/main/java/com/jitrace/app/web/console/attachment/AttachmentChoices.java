@@ -4,7 +4,7 @@ import com.jitrace.app.supply.attachment.AttachmentAccess;
 import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.supply.attachment.AttachmentScope;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.model.SelectItem;
 import jakarta.inject.Inject;
@@ -23,15 +23,15 @@ public class AttachmentChoices {
     private final AttachmentAccess access;
     private final AttachmentReader attachmentReader;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     AttachmentChoices(
-            AttachmentAccess access, AttachmentReader attachmentReader, PageAddress pageAddress, Shell shell) {
+            AttachmentAccess access, AttachmentReader attachmentReader, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.access = access;
         this.attachmentReader = attachmentReader;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public List<AttachmentScope> scopes() {
@@ -67,11 +67,11 @@ public class AttachmentChoices {
         List<SelectItem> kinds = chosen().stream()
                 .flatMap(scope -> scope.kinds().open().stream()
                         .map(id -> new SelectItem(
-                                id, scope.kinds().label(id).in(shell.text().language()))))
+                                id, scope.kinds().label(id).in(consolePageContext.text().language()))))
                 .toList();
         return kinds.size() == 1
                 ? kinds
-                : Stream.concat(Stream.of(new SelectItem("", shell.say("console.choose"))), kinds.stream())
+                : Stream.concat(Stream.of(new SelectItem("", consolePageContext.say("console.choose"))), kinds.stream())
                         .toList();
     }
 

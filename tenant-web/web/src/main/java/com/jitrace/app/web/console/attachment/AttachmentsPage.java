@@ -6,7 +6,7 @@ import com.jitrace.app.supply.attachment.AttachmentRow;
 import com.jitrace.app.supply.attachment.AttachmentService;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.web.console.input.UploadedFormFile;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -26,7 +26,7 @@ public class AttachmentsPage {
     private final AttachmentReader attachmentReader;
     private final AttachmentChoices choices;
     private final MediaUploadService mediaUploadService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     AttachmentsPage(
@@ -34,12 +34,12 @@ public class AttachmentsPage {
             AttachmentReader attachmentReader,
             AttachmentChoices choices,
             MediaUploadService mediaUploadService,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.attachmentService = attachmentService;
         this.attachmentReader = attachmentReader;
         this.choices = choices;
         this.mediaUploadService = mediaUploadService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
@@ -60,17 +60,17 @@ public class AttachmentsPage {
                 switch (mediaUploadService.takeDocument(in)) {
                     case MediaUploadService.Taken taken -> form.keep(taken.hash(), file.getName());
                     case MediaUploadService.NotTaken why -> {
-                        return shell.refuseAt("document", shell.say(why.reason(), why.megabytesMax()));
+                        return consolePageContext.refuseAt("document", consolePageContext.say(why.reason(), why.megabytesMax()));
                     }
                 }
             }
         }
         if (form.getKind().isEmpty()) {
-            return shell.refuseAt("kind", shell.say("attachment.no-kind"));
+            return consolePageContext.refuseAt("kind", consolePageContext.say("attachment.no-kind"));
         } else if (form.getHash().isEmpty()) {
-            return shell.refuseAt("document", shell.say("products.no-file"));
+            return consolePageContext.refuseAt("document", consolePageContext.say("products.no-file"));
         } else if (!form.namesOneSubject()) {
-            return shell.refuseAt("codes", shell.say("attachment.no-subject"));
+            return consolePageContext.refuseAt("codes", consolePageContext.say("attachment.no-subject"));
         }
         return tell(attachmentService.attach(choices.party(), form.request()));
     }
@@ -78,18 +78,18 @@ public class AttachmentsPage {
     private @Nullable String tell(SaveResult outcome) {
         return switch (outcome) {
             case SaveResult.Stored stored ->
-                shell.go(
+                consolePageContext.go(
                         "attachments?party=" + choices.party(),
                         stored.added() > 0 ? "attachment.attached" : "attachment.known");
             case SaveResult.NotStored not ->
-                shell.refuse(not.faults().getFirst().in(shell.text()));
+                consolePageContext.refuse(not.faults().getFirst().in(consolePageContext.text()));
         };
     }
 
     public @Nullable String withdraw(String id) {
         return attachmentService.withdraw(id)
-                ? shell.go("attachments", "attachment.withdrawn")
-                : shell.refuse(shell.say("attachment.gone"));
+                ? consolePageContext.go("attachments", "attachment.withdrawn")
+                : consolePageContext.refuse(consolePageContext.say("attachment.gone"));
     }
 
     public AttachmentForm getForm() {

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.care;
 import com.jitrace.app.consumer.service.AfterSalesRefusal;
 import com.jitrace.app.consumer.service.WarrantyService;
 import com.jitrace.app.consumer.service.WorkshopService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public class AfterSalesPage {
     private final WarrantyService warrantyService;
     private final WorkshopService workshopService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable List<WarrantyService.OfferedWarranty> warranties;
     private @Nullable List<WorkshopService.WorkshopChoice> partners;
     private String product = "";
@@ -26,10 +26,10 @@ public class AfterSalesPage {
     private String partner = "";
 
     @Inject
-    AfterSalesPage(WarrantyService warrantyService, WorkshopService workshopService, Shell shell) {
+    AfterSalesPage(WarrantyService warrantyService, WorkshopService workshopService, ConsolePageContext consolePageContext) {
         this.warrantyService = warrantyService;
         this.workshopService = workshopService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public List<WarrantyService.OfferedWarranty> warranties() {
@@ -57,7 +57,7 @@ public class AfterSalesPage {
                 ? told(
                         warrantyService.offer(product, Integer.parseInt(months.strip()), terms),
                         "aftersales.warranty-set")
-                : shell.refuseAt("months", shell.say(AfterSalesRefusal.MONTHS.textKey()));
+                : consolePageContext.refuseAt("months", consolePageContext.say(AfterSalesRefusal.MONTHS.textKey()));
     }
 
     public @Nullable String appoint() {
@@ -69,7 +69,7 @@ public class AfterSalesPage {
     }
 
     private @Nullable String told(Optional<AfterSalesRefusal> refusal, String done) {
-        return refusal.isPresent() ? shell.refuse(shell.say(refusal.get().textKey())) : shell.go("aftersales", done);
+        return refusal.isPresent() ? consolePageContext.refuse(consolePageContext.say(refusal.get().textKey())) : consolePageContext.go("aftersales", done);
     }
 
     public String getProduct() {

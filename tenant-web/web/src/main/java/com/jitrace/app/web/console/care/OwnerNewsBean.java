@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.care;
 
-import com.jitrace.app.consumer.message.BrandNews;
+import com.jitrace.app.consumer.message.OwnerNewsletter;
 import com.jitrace.app.consumer.message.BrandNewsService;
 import com.jitrace.app.consumer.service.AfterSalesRefusal;
 import com.jitrace.app.text.Languages;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -17,20 +17,20 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class OwnerNewsBean {
     private final BrandNewsService brandNewsService;
-    private final Shell shell;
-    private @Nullable List<BrandNews> sent;
+    private final ConsolePageContext consolePageContext;
+    private @Nullable List<OwnerNewsletter> sent;
     private String product = "";
     private String language = "";
     private String title = "";
     private String text = "";
 
     @Inject
-    OwnerNewsBean(BrandNewsService brandNewsService, Shell shell) {
+    OwnerNewsBean(BrandNewsService brandNewsService, ConsolePageContext consolePageContext) {
         this.brandNewsService = brandNewsService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
-    public List<BrandNews> sent() {
+    public List<OwnerNewsletter> sent() {
         if (sent == null) {
             sent = brandNewsService.newest();
         }
@@ -45,8 +45,8 @@ public class OwnerNewsBean {
         Optional<AfterSalesRefusal> refusal = brandNewsService.send(new BrandNewsService.NewsDraft(
                 Optional.of(product).filter(id -> !id.isEmpty()), Languages.ofConsumer(language), title, text));
         return refusal.isPresent()
-                ? shell.refuse(shell.say(refusal.get().textKey()))
-                : shell.go("aftersales", "aftersales.news-queued");
+                ? consolePageContext.refuse(consolePageContext.say(refusal.get().textKey()))
+                : consolePageContext.go("aftersales", "aftersales.news-queued");
     }
 
     public String getProduct() {

@@ -4,7 +4,7 @@ import com.jitrace.app.consumer.service.PartReplacementService;
 import com.jitrace.app.supply.assembly.PartSwapRecorder;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -18,37 +18,37 @@ public class ReplacementBean {
     private String newPart = "";
     private final PartReplacementService partReplacementService;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final MovementResultMessages movementResultMessages;
 
     @Inject
     ReplacementBean(
             PartReplacementService partReplacementService,
             PageAddress pageAddress,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             MovementResultMessages movementResultMessages) {
         this.movementResultMessages = movementResultMessages;
         this.partReplacementService = partReplacementService;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public @Nullable String replace() {
         return switch (partReplacementService.replace(pageAddress.text("code"), oldPart, newPart)) {
             case PartSwapRecorder.Swapped swapped -> {
                 movementResultMessages.warnOf(swapped.findings());
-                yield shell.go(
+                yield consolePageContext.go(
                         "service?code=" + pageAddress.encoded(pageAddress.text("code")),
                         "repair.done." + swapped.recall());
             }
             case PartSwapRecorder.SwappedInside inside -> {
                 movementResultMessages.warnOf(inside.findings());
-                yield shell.go(
+                yield consolePageContext.go(
                         "service?code=" + pageAddress.encoded(pageAddress.text("code")),
                         inside.isBuiltIn() ? "repair.done-inside" : "repair.done-in-book");
             }
             case PartSwapRecorder.NotSwapped not ->
-                shell.refuse(not.refusals().getFirst().sentence(shell.text()));
+                consolePageContext.refuse(not.refusals().getFirst().sentence(consolePageContext.text()));
         };
     }
 

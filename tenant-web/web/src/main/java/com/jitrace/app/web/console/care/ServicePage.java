@@ -12,7 +12,7 @@ import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -54,7 +54,7 @@ public class ServicePage {
     private final ServiceBookService serviceBookService;
     private final ServiceBookViewService serviceBookViewService;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final Clock clock;
     private final ReplacementRecorder replacements;
     private @Nullable List<ShownBook> opened;
@@ -67,14 +67,14 @@ public class ServicePage {
             ServiceBookService serviceBookService,
             ServiceBookViewService serviceBookViewService,
             PageAddress pageAddress,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             Clock clock,
             ReplacementRecorder replacements) {
         this.replacements = replacements;
         this.serviceBookService = serviceBookService;
         this.serviceBookViewService = serviceBookViewService;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
         this.clock = clock;
     }
 
@@ -84,7 +84,7 @@ public class ServicePage {
     }
 
     private LocalDate today() {
-        return LocalDate.ofInstant(clock.instant(), shell.zone());
+        return LocalDate.ofInstant(clock.instant(), consolePageContext.zone());
     }
 
     public List<ShownBook> opened() {
@@ -97,9 +97,9 @@ public class ServicePage {
 
     private ShownBook show(ServiceBookService.OpenBook book) {
         Verdict verdict = book.item().verdict();
-        VerdictWording wording = new VerdictWording(verdict, shell.text());
+        VerdictWording wording = new VerdictWording(verdict, consolePageContext.text());
         ServiceBookViewService.ItemCare care =
-                serviceBookViewService.read(book.item(), shell.text().language());
+                serviceBookViewService.read(book.item(), consolePageContext.text().language());
         return new ShownBook(
                 book,
                 care,
@@ -109,17 +109,17 @@ public class ServicePage {
                         : "",
                 care.warranty()
                         .map(warranty -> sentence(warranty, wording))
-                        .orElseGet(() -> shell.say("service.no-warranty")),
+                        .orElseGet(() -> consolePageContext.say("service.no-warranty")),
                 replacements.sourcesOfNewParts(book));
     }
 
     private String sentence(Warranty warranty, VerdictWording wording) {
         return String.join(
                 " ",
-                shell.say(
+                consolePageContext.say(
                         today().isAfter(warranty.until()) ? "m.warranty.ended" : "m.warranty.until",
                         wording.day(warranty.until())),
-                warranty.byBuyersWord() ? shell.say("m.warranty.by-word") : "",
+                warranty.byBuyersWord() ? consolePageContext.say("m.warranty.by-word") : "",
                 warranty.terms());
     }
 
@@ -132,7 +132,7 @@ public class ServicePage {
         try {
             when = LocalDate.parse(day);
         } catch (DateTimeParseException e) {
-            return shell.refuseAt("day", shell.say(AfterSalesRefusal.DAY.textKey()));
+            return consolePageContext.refuseAt("day", consolePageContext.say(AfterSalesRefusal.DAY.textKey()));
         }
         return told(
                 serviceBookService.write(pageAddress.text("code"), ServiceEntry.ServiceKind.valueOf(kind), when, words),
@@ -145,8 +145,8 @@ public class ServicePage {
 
     private @Nullable String told(Optional<AfterSalesRefusal> refusal, String done) {
         return refusal.isPresent()
-                ? shell.refuse(shell.say(refusal.get().textKey()))
-                : shell.go("service?code=" + pageAddress.encoded(pageAddress.text("code")), done);
+                ? consolePageContext.refuse(consolePageContext.say(refusal.get().textKey()))
+                : consolePageContext.go("service?code=" + pageAddress.encoded(pageAddress.text("code")), done);
     }
 
     public String getKind() {

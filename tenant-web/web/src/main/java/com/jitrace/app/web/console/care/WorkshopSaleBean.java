@@ -5,7 +5,7 @@ import com.jitrace.app.consumer.service.WorkshopSaleService;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -23,33 +23,33 @@ public class WorkshopSaleBean {
     private final WorkshopSaleService sales;
     private final MovementResultMessages movementResultMessages;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     WorkshopSaleBean(
             WorkshopSaleService sales,
             MovementResultMessages movementResultMessages,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.sales = sales;
         this.movementResultMessages = movementResultMessages;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public @Nullable String report() {
         if (place.unread()) {
             return movementResultMessages.noPlace(place);
         } else if (place.where().isEmpty()) {
-            return shell.refuseAt("region", shell.say("goods.no-region"));
+            return consolePageContext.refuseAt("region", consolePageContext.say("goods.no-region"));
         } else if (day.isEmpty()) {
-            return shell.refuseAt("sold-on", shell.say(AfterSalesRefusal.SALE_DAY.textKey()));
+            return consolePageContext.refuseAt("sold-on", consolePageContext.say(AfterSalesRefusal.SALE_DAY.textKey()));
         }
         Optional<AfterSalesRefusal> refusal =
                 sales.report(pageAddress.text("code"), place.where().orElseThrow(), LocalDate.parse(day));
         return refusal.isPresent()
-                ? shell.refuse(shell.say(refusal.get().textKey()))
-                : shell.go("service?code=" + pageAddress.encoded(pageAddress.text("code")), "service.sale-reported");
+                ? consolePageContext.refuse(consolePageContext.say(refusal.get().textKey()))
+                : consolePageContext.go("service?code=" + pageAddress.encoded(pageAddress.text("code")), "service.sale-reported");
     }
 
     public PlaceForm getPlace() {

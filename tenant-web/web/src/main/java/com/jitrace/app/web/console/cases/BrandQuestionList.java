@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.cases;
 
 import com.jitrace.app.channel.casework.CaseStepResult;
-import com.jitrace.app.channel.question.BrandQuestion;
+import com.jitrace.app.channel.question.PartnerCaseQuestion;
 import com.jitrace.app.channel.question.QuestionAnswerService;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -17,17 +17,17 @@ import org.jspecify.annotations.Nullable;
 public class BrandQuestionList {
     private final QuestionAnswerService questionAnswerService;
     private final PageAddress pageAddress;
-    private final Shell shell;
-    private @Nullable List<BrandQuestion> questions;
+    private final ConsolePageContext consolePageContext;
+    private @Nullable List<PartnerCaseQuestion> questions;
 
     @Inject
-    BrandQuestionList(QuestionAnswerService questionAnswerService, PageAddress pageAddress, Shell shell) {
+    BrandQuestionList(QuestionAnswerService questionAnswerService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.questionAnswerService = questionAnswerService;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
-    public List<BrandQuestion> all() {
+    public List<PartnerCaseQuestion> all() {
         if (questions == null) {
             questions = questionAnswerService.all(0);
         }
@@ -37,7 +37,7 @@ public class BrandQuestionList {
     public @Nullable String reply(String id) {
         CaseStepResult outcome = questionAnswerService.answer(id, pageAddress.text("words-" + id));
         return outcome == CaseStepResult.DONE
-                ? shell.go("questions", "questions.answered")
-                : shell.refuse(outcome.in(shell.text()));
+                ? consolePageContext.go("questions", "questions.answered")
+                : consolePageContext.refuse(outcome.in(consolePageContext.text()));
     }
 }

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.cases;
 import com.jitrace.app.channel.question.QuestionAnswerService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.Dependent;
@@ -15,12 +15,12 @@ import java.util.TreeMap;
 @Dependent
 class BrandQuestionTodoSource implements TodoSource {
     private final QuestionAnswerService questionAnswerService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    BrandQuestionTodoSource(QuestionAnswerService questionAnswerService, Shell shell) {
+    BrandQuestionTodoSource(QuestionAnswerService questionAnswerService, ConsolePageContext consolePageContext) {
         this.questionAnswerService = questionAnswerService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @Override
@@ -31,7 +31,7 @@ class BrandQuestionTodoSource implements TodoSource {
         return new TreeMap<>(questionAnswerService.waiting())
                 .entrySet().stream()
                         .map(brand -> new Todo(
-                                shell.say("brand-question.todo", brand.getKey(), brand.getValue()),
+                                consolePageContext.say("brand-question.todo", brand.getKey(), brand.getValue()),
                                 "/console/questions.xhtml"))
                         .toList();
     }

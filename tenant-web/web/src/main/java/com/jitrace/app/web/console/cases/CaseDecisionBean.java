@@ -5,7 +5,7 @@ import com.jitrace.app.channel.casework.CaseDecisionService;
 import com.jitrace.app.channel.casework.CaseStepResult;
 import com.jitrace.app.channel.question.PartnerQuestionService;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -23,7 +23,7 @@ public class CaseDecisionBean {
     private final PartnerQuestionService partnerQuestionService;
     private final CasePage page;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private String reason = "";
     private String question = "";
 
@@ -33,12 +33,12 @@ public class CaseDecisionBean {
             PartnerQuestionService partnerQuestionService,
             CasePage page,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.caseDecisionService = caseDecisionService;
         this.partnerQuestionService = partnerQuestionService;
         this.page = page;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** A decision with what follows from it. */
@@ -48,8 +48,8 @@ public class CaseDecisionBean {
         return CaseDecision.of(page.alert()).stream()
                 .map(one -> new DecisionChoice(
                         one.name(),
-                        shell.say("alert.decision." + one),
-                        shell.say(one.mark(page.alert())
+                        consolePageContext.say("alert.decision." + one),
+                        consolePageContext.say(one.mark(page.alert())
                                 .map(mark -> "code-mark." + mark + ".effect")
                                 .orElse("case.effect." + one))))
                 .toList();

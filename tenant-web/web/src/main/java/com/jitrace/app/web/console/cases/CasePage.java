@@ -19,7 +19,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.ListUrlState;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
@@ -37,7 +37,7 @@ public class CasePage {
     private final CaseViewService caseViewService;
     private final CurrentUser user;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable Optional<CaseFile> file;
     private @Nullable CaseItems items;
     private @Nullable String territory;
@@ -45,11 +45,11 @@ public class CasePage {
     private @Nullable ListRows<ProblemReport> reports;
 
     @Inject
-    CasePage(CaseViewService caseViewService, CurrentUser user, PageAddress pageAddress, Shell shell) {
+    CasePage(CaseViewService caseViewService, CurrentUser user, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.caseViewService = caseViewService;
         this.user = user;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public long id() {
@@ -76,7 +76,7 @@ public class CasePage {
     }
 
     public AlertWording wording() {
-        return new AlertWording(alert(), shell.text());
+        return new AlertWording(alert(), consolePageContext.text());
     }
 
     /** Whether the user can work on cases; auditors only read them. */
@@ -132,7 +132,7 @@ public class CasePage {
     public String territory() {
         if (territory == null) {
             territory = caseViewService
-                    .of(id(), facts -> facts.territory(shell.text()))
+                    .of(id(), facts -> facts.territory(consolePageContext.text()))
                     .orElseThrow();
         }
         return territory;
@@ -162,7 +162,7 @@ public class CasePage {
     }
 
     public String place(ProblemReport report) {
-        return report.words().whereIn(shell.text().language());
+        return report.words().whereIn(consolePageContext.text().language());
     }
 
     /** Newest first. */
@@ -174,7 +174,7 @@ public class CasePage {
     @Nullable
     String after(CaseStepResult outcome, String message, Object... values) {
         return outcome == CaseStepResult.DONE
-                ? shell.go("case?id=" + id() + "&tab=" + tab(), message, values)
-                : shell.refuse(outcome.in(shell.text()));
+                ? consolePageContext.go("case?id=" + id() + "&tab=" + tab(), message, values)
+                : consolePageContext.refuse(outcome.in(consolePageContext.text()));
     }
 }

@@ -4,7 +4,7 @@ import com.jitrace.app.channel.casework.CaseStepResult;
 import com.jitrace.app.channel.casework.CaseViewService;
 import com.jitrace.app.consumer.report.ReportHandlingService;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -21,7 +21,7 @@ public class CaseReportsBean {
     private final ReportHandlingService reportHandlingService;
     private final CasePage page;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private String answer = "";
 
     @Inject
@@ -30,12 +30,12 @@ public class CaseReportsBean {
             ReportHandlingService reportHandlingService,
             CasePage page,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.caseViewService = caseViewService;
         this.reportHandlingService = reportHandlingService;
         this.page = page;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** The cases of a report, for its page. */
@@ -48,7 +48,7 @@ public class CaseReportsBean {
                 caseViewService.unclosedReports(page.id(), pageAddress.number("until", 0)), answer);
         return closed.isPresent()
                 ? page.after(CaseStepResult.DONE, "reports.closed-many", closed.getAsInt())
-                : shell.refuse(shell.say("reports.answer-needed", ReportHandlingService.ANSWER_CHARACTERS_MAX));
+                : consolePageContext.refuse(consolePageContext.say("reports.answer-needed", ReportHandlingService.ANSWER_CHARACTERS_MAX));
     }
 
     public String getAnswer() {

@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -28,7 +28,7 @@ public class CodeMarkBean {
     private final CaseDecisionService caseDecisionService;
     private final CurrentUser user;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable Optional<CodeCheckViewService.CodeChecks> code;
     private String reason = "";
 
@@ -38,12 +38,12 @@ public class CodeMarkBean {
             CaseDecisionService caseDecisionService,
             CurrentUser user,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.codeCheckViewService = codeCheckViewService;
         this.caseDecisionService = caseDecisionService;
         this.user = user;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     private Optional<CodeCheckViewService.CodeChecks> found() {
@@ -70,7 +70,7 @@ public class CodeMarkBean {
 
     public List<AlertWording> alerts() {
         return found().orElseThrow().alerts().stream()
-                .map(alert -> new AlertWording(alert, shell.text()))
+                .map(alert -> new AlertWording(alert, consolePageContext.text()))
                 .toList();
     }
 
@@ -88,8 +88,8 @@ public class CodeMarkBean {
                 .map(mark -> caseDecisionService.mark(pageAddress.text("code"), mark, reason))
                 .orElse(CaseStepResult.WRONG_DECISION);
         return outcome == CaseStepResult.DONE
-                ? shell.go("item?code=" + pageAddress.encoded(pageAddress.text("code")), "code-mark.saved")
-                : shell.refuse(outcome.in(shell.text()));
+                ? consolePageContext.go("item?code=" + pageAddress.encoded(pageAddress.text("code")), "code-mark.saved")
+                : consolePageContext.refuse(outcome.in(consolePageContext.text()));
     }
 
     public String getReason() {

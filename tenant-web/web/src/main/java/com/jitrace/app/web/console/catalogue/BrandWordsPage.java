@@ -6,7 +6,7 @@ import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import com.jitrace.app.goods.catalogue.BrandText;
 import com.jitrace.app.goods.catalogue.ItemPageBlock;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -35,7 +35,7 @@ public class BrandWordsPage {
             "UNAVAILABLE");
 
     private final BrandPresentationService brandPresentationService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final List<String> order = new ArrayList<>();
     private String greeting = "";
     private String care = "";
@@ -45,9 +45,9 @@ public class BrandWordsPage {
     private boolean territoryHidden;
 
     @Inject
-    BrandWordsPage(BrandPresentationService brandPresentationService, Shell shell) {
+    BrandWordsPage(BrandPresentationService brandPresentationService, ConsolePageContext consolePageContext) {
         this.brandPresentationService = brandPresentationService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
@@ -64,7 +64,7 @@ public class BrandWordsPage {
     }
 
     public Language language() {
-        return Language.ofTag(shell.parameter("tab")).orElse(shell.text().language());
+        return Language.ofTag(consolePageContext.parameter("tab")).orElse(consolePageContext.text().language());
     }
 
     /** The languages that have a text. */
@@ -84,23 +84,23 @@ public class BrandWordsPage {
     /** The states of an item's page for the preview. */
     public List<Choice> states() {
         return STATES.stream()
-                .map(state -> new Choice(state, shell.say("verdict." + state + ".label")))
+                .map(state -> new Choice(state, consolePageContext.say("verdict." + state + ".label")))
                 .toList();
     }
 
     public @Nullable String save() {
         if (BrandColour.read(colour).isEmpty() || BrandColour.read(accent).isEmpty()) {
-            return shell.refuse(shell.say("brand-page.colour-bad"));
+            return consolePageContext.refuse(consolePageContext.say("brand-page.colour-bad"));
         }
         List<String> faults =
                 brandPresentationService.keep(Map.of(language().tag(), new BrandText(greeting, care, link)));
         if (!faults.isEmpty()) {
-            faults.forEach(fault -> shell.refuse(shell.say(fault, BrandText.CHARACTERS_MAX)));
+            faults.forEach(fault -> consolePageContext.refuse(consolePageContext.say(fault, BrandText.CHARACTERS_MAX)));
             return null;
         }
         brandPresentationService.keep(brandPresentationService.look().with(colour, accent, String.join(",", order)));
         brandPresentationService.hideTerritories(territoryHidden);
-        return shell.go("brand?tab=" + language().tag(), "brand-page.saved");
+        return consolePageContext.go("brand?tab=" + language().tag(), "brand-page.saved");
     }
 
     public List<String> getOrder() {

@@ -5,7 +5,7 @@ import com.jitrace.app.goods.catalogue.ProductForm;
 import com.jitrace.app.goods.catalogue.ProductMediaLink;
 import com.jitrace.app.goods.media.MediaUploadService;
 import com.jitrace.app.web.console.input.UploadedFormFile;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.manufacturer.PartFilesBean;
 import jakarta.faces.view.ViewScoped;
 import jakarta.inject.Inject;
@@ -27,7 +27,7 @@ public class ProductFilesBean implements Serializable {
     private MediaUploadService mediaUploadService;
 
     @Inject
-    private Shell shell;
+    private ConsolePageContext consolePageContext;
 
     @Inject
     private PartFilesBean part;
@@ -49,7 +49,7 @@ public class ProductFilesBean implements Serializable {
     /** Uploads the chosen file. */
     public void add() {
         if (isNothingChosen()) {
-            shell.refuse(shell.say("product.no-file"));
+            consolePageContext.refuse(consolePageContext.say("product.no-file"));
         } else {
             finish();
         }
@@ -66,17 +66,17 @@ public class ProductFilesBean implements Serializable {
             return true;
         }
         if (part.isShown() && !published) {
-            shell.refuse(shell.say("part.publish-first"));
+            consolePageContext.refuse(consolePageContext.say("part.publish-first"));
             return false;
         }
         published = false;
         String wrong = title.isBlank()
-                ? shell.say("product.no-file-title")
+                ? consolePageContext.say("product.no-file-title")
                 : rows.size() >= ProductData.MEDIA_MAX
-                        ? shell.say("product.too-many-files", ProductData.MEDIA_MAX)
+                        ? consolePageContext.say("product.too-many-files", ProductData.MEDIA_MAX)
                         : added(take(chosen));
         if (!wrong.isEmpty()) {
-            shell.refuse(wrong);
+            consolePageContext.refuse(wrong);
         }
         return wrong.isEmpty();
     }
@@ -84,11 +84,11 @@ public class ProductFilesBean implements Serializable {
     /** The fault, or "". */
     private String added(MediaUploadService.Taking outcome) {
         if (outcome instanceof MediaUploadService.NotTaken why) {
-            return shell.say(why.reason(), why.megabytesMax());
+            return consolePageContext.say(why.reason(), why.megabytesMax());
         }
         MediaUploadService.Taken taken = (MediaUploadService.Taken) outcome;
         if (rows.stream().anyMatch(row -> row.getHash().equals(taken.hash()))) {
-            return shell.say("product.file-twice");
+            return consolePageContext.say("product.file-twice");
         }
         rows.add(ProductFileRow.of(taken, title.strip(), language.strip()));
         title = "";

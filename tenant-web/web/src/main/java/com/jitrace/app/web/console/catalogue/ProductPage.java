@@ -16,7 +16,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.form.AttributeForm;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.SubmissionList;
 import jakarta.faces.view.ViewScoped;
 import jakarta.inject.Inject;
@@ -61,7 +61,7 @@ public class ProductPage implements Serializable {
     private SubmissionList submissionList;
 
     @Inject
-    private Shell shell;
+    private ConsolePageContext consolePageContext;
 
     @Inject
     private ProductDraftService productDraftService;
@@ -95,7 +95,7 @@ public class ProductPage implements Serializable {
         }
         Optional<Product> known = productCatalogue.find(user.required().organisation(), id);
         published = known.isPresent();
-        gtin = known.map(Product::gtin).orElse(shell.parameter("draft"));
+        gtin = known.map(Product::gtin).orElse(consolePageContext.parameter("draft"));
         Optional<ProductData> draft = isEditing() ? productDraftService.find(gtin) : Optional.empty();
         drafted = draft.isPresent() ? gtin : "";
         StaffFields stored = new StaffFields(
@@ -104,11 +104,11 @@ public class ProductPage implements Serializable {
         sku = shown.sku();
         unit = shown.unit();
         draft.or(() -> known.map(Product::sheet)).ifPresent(this::show);
-        if (gtin.isEmpty() && !shell.parameter("example").isEmpty()) {
+        if (gtin.isEmpty() && !consolePageContext.parameter("example").isEmpty()) {
             gtin = productService.firstGtin();
-            name = shell.say("first.example.name");
-            description = shell.say("first.example.description");
-            signs = shell.say("first.example.sign");
+            name = consolePageContext.say("first.example.name");
+            description = consolePageContext.say("first.example.description");
+            signs = consolePageContext.say("first.example.sign");
         }
         addVendor();
         addLink();
@@ -148,7 +148,7 @@ public class ProductPage implements Serializable {
     /** Link types of the GS1 Web vocabulary, by their names in this language. */
     public List<TypeChoice> linkTypes() {
         return BrandLink.TYPES.stream()
-                .map(type -> new TypeChoice(type, shell.say("link.type." + type)))
+                .map(type -> new TypeChoice(type, consolePageContext.say("link.type." + type)))
                 .toList();
     }
 
@@ -158,7 +158,7 @@ public class ProductPage implements Serializable {
             boolean newUnit = productService.setUnit(gtin, unit);
             String withoutVersion =
                     productService.setSku(gtin, sku) || newUnit ? "product.sku-saved" : "products.nothing-new";
-            return shell.go("products", described.products() > 0 ? "product.saved" : withoutVersion, name.strip());
+            return consolePageContext.go("products", described.products() > 0 ? "product.saved" : withoutVersion, name.strip());
         });
     }
 
@@ -170,7 +170,7 @@ public class ProductPage implements Serializable {
             if (!now.equals(drafted)) {
                 productDraftService.discard(drafted);
             }
-            return shell.go(published ? "product?tab=change&id=" + id : "product?draft=" + now, "draft.kept");
+            return consolePageContext.go(published ? "product?tab=change&id=" + id : "product?draft=" + now, "draft.kept");
         });
     }
 
@@ -181,9 +181,9 @@ public class ProductPage implements Serializable {
         boolean complete = pictures.finish() & files.finish();
         Optional<FieldFault> skuFault =
                 productCatalogue.skuFault(user.required().organisation(), gtin, sku);
-        skuFault.ifPresent(fault -> shell.refuseAt("sku", fault.in(shell.text())));
+        skuFault.ifPresent(fault -> consolePageContext.refuseAt("sku", fault.in(consolePageContext.text())));
         Optional<FieldFault> unitFault = Product.unitFault(unit);
-        unitFault.ifPresent(fault -> shell.refuseAt("unit", fault.in(shell.text())));
+        unitFault.ifPresent(fault -> consolePageContext.refuseAt("unit", fault.in(consolePageContext.text())));
         if (!complete || skuFault.isPresent() || unitFault.isPresent()) {
             return null;
         }
@@ -202,7 +202,7 @@ public class ProductPage implements Serializable {
                 translations.stream()
                         .collect(Collectors.toMap(row -> row.getLanguage().tag(), TranslationRow::words)));
         if (outcome instanceof ProductService.Faulty faulty) {
-            faulty.problems().forEach(problem -> shell.refuseAt(field(problem.field()), sentence(problem)));
+            faulty.problems().forEach(problem -> consolePageContext.refuseAt(field(problem.field()), sentence(problem)));
             return null;
         }
         return next.apply((ProductService.Described) outcome);
@@ -224,21 +224,21 @@ public class ProductPage implements Serializable {
     }
 
     private String sentence(FieldFault problem) {
-        String where = shell.text().has("product.field." + problem.field())
-                ? shell.say("product.field." + problem.field())
+        String where = consolePageContext.text().has("product.field." + problem.field())
+                ? consolePageContext.say("product.field." + problem.field())
                 : attributes().stream()
                         .filter(form -> form.name().equals(problem.field()))
                         .map(AttributeForm::label)
                         .findFirst()
                         .orElse(problem.field());
-        String advice = problem.in(shell.text());
+        String advice = problem.in(consolePageContext.text());
         String value = problem.value().isEmpty() ? "" : " “" + problem.value() + "”";
         return where + value + ": " + advice;
     }
 
     public List<ProductPackForm> industries() {
         if (forms == null) {
-            forms = ProductPackForm.all(productPackFields.offered(), shell.locale());
+            forms = ProductPackForm.all(productPackFields.offered(), consolePageContext.locale());
         }
         return forms;
     }
@@ -250,7 +250,7 @@ public class ProductPage implements Serializable {
 
     /** Also those of packs that are off or gone. */
     public List<LabelledValue> labelledValues() {
-        return productPackFields.labelled(filled(), shell.text().language());
+        return productPackFields.labelled(filled(), consolePageContext.text().language());
     }
 
     private List<AttributeForm> attributes() {
@@ -265,7 +265,7 @@ public class ProductPage implements Serializable {
                             SubmissionList.Row sent = submissionList.of(version.outboxId());
                             return new VersionRow(
                                     version.version(),
-                                    shell.minute(version.writtenAt()),
+                                    consolePageContext.minute(version.writtenAt()),
                                     version.writtenBy(),
                                     version.sheetHash().substring(0, 12),
                                     sent.state(),
@@ -280,7 +280,7 @@ public class ProductPage implements Serializable {
 
     /** A published product is read as facts until the person wants to change it. */
     public boolean isEditing() {
-        return !published || shell.parameter("tab").equals("change");
+        return !published || consolePageContext.parameter("tab").equals("change");
     }
 
     public String drafted() {

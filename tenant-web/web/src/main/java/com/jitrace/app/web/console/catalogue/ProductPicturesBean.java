@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.catalogue;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.media.PictureService;
 import com.jitrace.app.web.console.input.UploadedFormFile;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.faces.view.ViewScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -24,7 +24,7 @@ public class ProductPicturesBean implements Serializable {
     private PictureService pictureService;
 
     @Inject
-    private Shell shell;
+    private ConsolePageContext consolePageContext;
 
     private final List<String> hashes = new ArrayList<>();
     private transient @Nullable UploadedFormFile file;
@@ -36,7 +36,7 @@ public class ProductPicturesBean implements Serializable {
     /** Uploads the chosen picture. */
     public void add() {
         if (isNothingChosen()) {
-            shell.refuse(shell.say("product.no-picture"));
+            consolePageContext.refuse(consolePageContext.say("product.no-picture"));
         } else {
             finish();
         }
@@ -53,14 +53,14 @@ public class ProductPicturesBean implements Serializable {
             return true;
         }
         if (hashes.size() >= ProductData.PICTURES_MAX) {
-            shell.refuse(shell.say("product.too-many-pictures", ProductData.PICTURES_MAX));
+            consolePageContext.refuse(consolePageContext.say("product.too-many-pictures", ProductData.PICTURES_MAX));
             return false;
         }
         switch (pictureService.take(bytes(chosen))) {
             case PictureService.NotTaken unreadable ->
-                shell.refuse(shell.say("product.not-a-picture", PictureService.UPLOAD_BYTES_MAX >> 20));
+                consolePageContext.refuse(consolePageContext.say("product.not-a-picture", PictureService.UPLOAD_BYTES_MAX >> 20));
             case PictureService.NoSpace full ->
-                shell.refuse(shell.say("product.no-space-for-pictures", PictureService.SPACE_BYTES_MAX >> 20));
+                consolePageContext.refuse(consolePageContext.say("product.no-space-for-pictures", PictureService.SPACE_BYTES_MAX >> 20));
             case PictureService.Taken taken -> {
                 if (!hashes.contains(taken.hash())) {
                     hashes.add(taken.hash());

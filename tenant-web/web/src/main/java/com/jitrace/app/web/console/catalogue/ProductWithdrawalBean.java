@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.catalogue;
 
 import com.jitrace.app.goods.catalogue.ProductService;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -14,18 +14,18 @@ import org.jspecify.annotations.Nullable;
 public class ProductWithdrawalBean {
     private final ProductService productService;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    ProductWithdrawalBean(ProductService productService, PageAddress pageAddress, Shell shell) {
+    ProductWithdrawalBean(ProductService productService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.productService = productService;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public @Nullable String withdraw() {
         return productService.withdraw(pageAddress.text("id"))
-                ? shell.go("products", "product.withdrawn")
-                : shell.refuse(shell.say("order.unknown-product"));
+                ? consolePageContext.go("products", "product.withdrawn")
+                : consolePageContext.refuse(consolePageContext.say("order.unknown-product"));
     }
 }

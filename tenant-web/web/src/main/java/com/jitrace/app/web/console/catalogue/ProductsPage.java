@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.catalogue;
 
 import com.jitrace.app.goods.catalogue.ProductDraftService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -13,17 +13,17 @@ public class ProductsPage {
 
     private final ProductDraftService productDraftService;
 
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    ProductsPage(ProductDraftService productDraftService, Shell shell) {
+    ProductsPage(ProductDraftService productDraftService, ConsolePageContext consolePageContext) {
         this.productDraftService = productDraftService;
 
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public String discard(String gtin) {
         productDraftService.discard(gtin);
-        return shell.go("products", "draft.discarded");
+        return consolePageContext.go("products", "draft.discarded");
     }
 }

@@ -1,14 +1,14 @@
 package com.jitrace.app.web.console.connection;
 
-import com.jitrace.app.exchange.webhook.ChatForm;
-import com.jitrace.app.exchange.webhook.ChatFormat;
+import com.jitrace.app.exchange.webhook.ChatWebhookForm;
+import com.jitrace.app.exchange.webhook.ChatServiceKind;
 import com.jitrace.app.exchange.webhook.ChatSettings;
 import com.jitrace.app.exchange.webhook.Webhook;
 import com.jitrace.app.exchange.webhook.WebhookService;
 import com.jitrace.app.organisation.notification.NotificationTopic;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -33,19 +33,19 @@ public class ChatEditor {
     private final WebhookService webhookService;
     private final ConnectionsPage page;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    ChatEditor(WebhookService webhookService, ConnectionsPage page, PageAddress pageAddress, Shell shell) {
+    ChatEditor(WebhookService webhookService, ConnectionsPage page, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.webhookService = webhookService;
         this.page = page;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
     void begin() {
-        language = shell.text().language().tag();
+        language = consolePageContext.text().language().tag();
         allTopics().forEach(topic -> topics.put(topic, topic != NotificationTopic.ADMINISTRATION));
         for (Webhook webhook : page.chosen()) {
             label = webhook.label();
@@ -57,8 +57,8 @@ public class ChatEditor {
         }
     }
 
-    public List<ChatFormat> formats() {
-        return List.of(ChatFormat.values());
+    public List<ChatServiceKind> formats() {
+        return List.of(ChatServiceKind.values());
     }
 
     public List<NotificationTopic> allTopics() {
@@ -77,12 +77,12 @@ public class ChatEditor {
     }
 
     public @Nullable String save() {
-        Optional<ChatFormat> service =
+        Optional<ChatServiceKind> service =
                 formats().stream().filter(one -> one.name().equals(format)).findFirst();
         if (service.isEmpty()) {
-            return shell.refuseAt("format", shell.say("webhook.no-format"));
+            return consolePageContext.refuseAt("format", consolePageContext.say("webhook.no-format"));
         }
-        ChatForm form = new ChatForm(
+        ChatWebhookForm form = new ChatWebhookForm(
                 label,
                 url,
                 signingSecret,
@@ -95,16 +95,16 @@ public class ChatEditor {
         String id = pageAddress.text("id");
         if (!id.isEmpty()) {
             Optional<WebhookService.NotSaved> fault = webhookService.change(id, form);
-            return fault.isPresent() ? refuse(fault.get()) : shell.go("connections?id=" + id, "webhook.chat-saved");
+            return fault.isPresent() ? refuse(fault.get()) : consolePageContext.go("connections?id=" + id, "webhook.chat-saved");
         }
         return switch (webhookService.add(form)) {
             case WebhookService.NotSaved not -> refuse(not);
-            case WebhookService.Added added -> shell.go("connections?id=" + added.id(), "webhook.chat-saved");
+            case WebhookService.Added added -> consolePageContext.go("connections?id=" + added.id(), "webhook.chat-saved");
         };
     }
 
     private @Nullable String refuse(WebhookService.NotSaved not) {
-        return shell.refuseAt(not.field(), shell.say(not.code()));
+        return consolePageContext.refuseAt(not.field(), consolePageContext.say(not.code()));
     }
 
     public Map<NotificationTopic, Boolean> getTopics() {

@@ -7,7 +7,7 @@ import com.jitrace.app.exchange.webhook.WebhookLogEntry;
 import com.jitrace.app.exchange.webhook.WebhookLogService;
 import com.jitrace.app.exchange.webhook.WebhookResendService;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -28,18 +28,18 @@ public class ConnectionsPage {
     private final WebhookLogService webhookLogService;
     private final WebhookResendService webhookResendService;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     ConnectionsPage(
             WebhookLogService webhookLogService,
             WebhookResendService webhookResendService,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.webhookLogService = webhookLogService;
         this.webhookResendService = webhookResendService;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
@@ -104,39 +104,39 @@ public class ConnectionsPage {
             return Stream.concat(
                             Stream.of("webhook.format." + chat.format()),
                             chat.topics().stream().map(topic -> "webhook.topic." + topic))
-                    .map(shell::say)
+                    .map(consolePageContext::say)
                     .collect(Collectors.joining(" · "));
         }
         if (webhook.source() == Webhook.Source.SUBSCRIPTION) {
-            return shell.say("webhook.subscription");
+            return consolePageContext.say("webhook.subscription");
         }
-        return webhook.types().isEmpty() ? shell.say("webhook.all-types") : String.join(", ", webhook.types());
+        return webhook.types().isEmpty() ? consolePageContext.say("webhook.all-types") : String.join(", ", webhook.types());
     }
 
     public String next(WebhookLogEntry message) {
         return chosen().stream()
                 .filter(webhook -> isOn(webhook) && message.state() == WebhookLogEntry.State.PENDING)
                 .map(webhook ->
-                        shell.say("webhook.next", shell.minute(Math.max(message.dueAt(), webhook.pausedUntil()))))
+                        consolePageContext.say("webhook.next", consolePageContext.minute(Math.max(message.dueAt(), webhook.pausedUntil()))))
                 .findFirst()
                 .orElse("");
     }
 
     public String outcome(WebhookAttempt attempt) {
         return !attempt.failure().isEmpty()
-                ? shell.say(attempt.failure())
-                : shell.say("webhook.answered", attempt.status(), attempt.millis());
+                ? consolePageContext.say(attempt.failure())
+                : consolePageContext.say("webhook.answered", attempt.status(), attempt.millis());
     }
 
     public @Nullable String test(String id) {
         Optional<WebhookAttempt> attempt = webhookResendService.test(id);
         reload();
         if (attempt.isEmpty()) {
-            return shell.refuse(shell.say("webhook.unknown"));
+            return consolePageContext.refuse(consolePageContext.say("webhook.unknown"));
         }
         return attempt.get().succeeded()
-                ? shell.go("connections?id=" + id, "webhook.test-taken")
-                : shell.refuse(shell.say("webhook.test-failed", outcome(attempt.get())));
+                ? consolePageContext.go("connections?id=" + id, "webhook.test-taken")
+                : consolePageContext.refuse(consolePageContext.say("webhook.test-failed", outcome(attempt.get())));
     }
 
     public @Nullable String replay(String message) {
@@ -149,7 +149,7 @@ public class ConnectionsPage {
 
     private @Nullable String queued(String id, Optional<Long> count) {
         return count.isPresent()
-                ? shell.go("connections?id=" + id, "webhook.queued", count.get())
-                : shell.refuse(shell.say("webhook.unknown"));
+                ? consolePageContext.go("connections?id=" + id, "webhook.queued", count.get())
+                : consolePageContext.refuse(consolePageContext.say("webhook.unknown"));
     }
 }

@@ -5,7 +5,7 @@ import com.jitrace.app.exchange.webhook.WebhookForm;
 import com.jitrace.app.exchange.webhook.WebhookService;
 import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -25,14 +25,14 @@ public class WebhookEditor {
     private final WebhookService webhookService;
     private final ConnectionsPage page;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    WebhookEditor(WebhookService webhookService, ConnectionsPage page, PageAddress pageAddress, Shell shell) {
+    WebhookEditor(WebhookService webhookService, ConnectionsPage page, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.webhookService = webhookService;
         this.page = page;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
@@ -59,7 +59,7 @@ public class WebhookEditor {
         String id = pageAddress.text("id");
         if (!id.isEmpty()) {
             Optional<WebhookService.NotSaved> fault = webhookService.change(id, form);
-            return fault.isPresent() ? refuse(fault.get()) : shell.go("connections?id=" + id, "webhook.saved");
+            return fault.isPresent() ? refuse(fault.get()) : consolePageContext.go("connections?id=" + id, "webhook.saved");
         }
         return switch (webhookService.add(form)) {
             case WebhookService.NotSaved not -> refuse(not);
@@ -77,23 +77,23 @@ public class WebhookEditor {
     }
 
     public @Nullable String switchOn(String id) {
-        return webhookService.switchOn(id) ? shell.go("connections?id=" + id, "webhook.switched-on") : unknown();
+        return webhookService.switchOn(id) ? consolePageContext.go("connections?id=" + id, "webhook.switched-on") : unknown();
     }
 
     public @Nullable String switchOff(String id) {
-        return webhookService.switchOff(id) ? shell.go("connections?id=" + id, "webhook.switched-off") : unknown();
+        return webhookService.switchOff(id) ? consolePageContext.go("connections?id=" + id, "webhook.switched-off") : unknown();
     }
 
     public @Nullable String delete() {
-        return webhookService.delete(pageAddress.text("id")) ? shell.go("connections", "webhook.deleted") : unknown();
+        return webhookService.delete(pageAddress.text("id")) ? consolePageContext.go("connections", "webhook.deleted") : unknown();
     }
 
     private @Nullable String refuse(WebhookService.NotSaved not) {
-        return shell.refuseAt(not.field(), shell.say(not.code()));
+        return consolePageContext.refuseAt(not.field(), consolePageContext.say(not.code()));
     }
 
     private @Nullable String unknown() {
-        return shell.refuse(shell.say("webhook.unknown"));
+        return consolePageContext.refuse(consolePageContext.say("webhook.unknown"));
     }
 
     public String getLabel() {

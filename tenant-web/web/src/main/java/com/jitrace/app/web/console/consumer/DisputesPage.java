@@ -12,7 +12,7 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.RequestScoped;
@@ -29,14 +29,14 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class DisputesPage implements TodoSource {
     private final DisputeDecisionService disputeDecisionService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final PageAddress pageAddress;
     private @Nullable List<DisputeDecisionService.DisputeFile> files;
 
     @Inject
-    DisputesPage(DisputeDecisionService disputeDecisionService, Shell shell, PageAddress pageAddress) {
+    DisputesPage(DisputeDecisionService disputeDecisionService, ConsolePageContext consolePageContext, PageAddress pageAddress) {
         this.disputeDecisionService = disputeDecisionService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
         this.pageAddress = pageAddress;
     }
 
@@ -62,18 +62,18 @@ public class DisputesPage implements TodoSource {
     /** The evidence for or against the buyer. */
     public String onRecord(DisputeDecisionService.DisputeFile file) {
         Verdict verdict = file.item().verdict();
-        VerdictWording wording = new VerdictWording(verdict, shell.text());
+        VerdictWording wording = new VerdictWording(verdict, consolePageContext.text());
         List<String> facts = new ArrayList<>();
         facts.add(
                 verdict.standing().status().equals(ItemState.RELEASED)
-                        ? shell.say("disputes.unsold")
+                        ? consolePageContext.say("disputes.unsold")
                         : wording.recorded());
         wording.backing().ifPresent(facts::add);
         if (verdict.events().stream().anyMatch(event -> event.act().equals("transfer"))) {
-            facts.add(shell.say("recoveries.handed-on"));
+            facts.add(consolePageContext.say("recoveries.handed-on"));
         }
         if (verdict.isHiddenCodeKnown()) {
-            facts.add(shell.say("disputes.code-known"));
+            facts.add(consolePageContext.say("disputes.code-known"));
         }
         return String.join(" ", facts);
     }
@@ -81,18 +81,18 @@ public class DisputesPage implements TodoSource {
     /** Where the case stands, and what to do next. */
     public String state(DisputeDecisionService.DisputeFile file) {
         if (file.steps().isEmpty()) {
-            return shell.say("disputes.state." + file.dispute().getDecision());
+            return consolePageContext.say("disputes.state." + file.dispute().getDecision());
         }
         Optional<ItemOwnership.Registration> registration =
                 file.item().verdict().owner().map(ItemOwnership::registration);
         if (registration.filter(ItemOwnership.Registration::backedBySale).isPresent()) {
-            return shell.say("disputes.next.backed");
+            return consolePageContext.say("disputes.next.backed");
         }
-        return shell.say(
+        return consolePageContext.say(
                 "disputes.next." + file.steps().getFirst(),
                 registration
                         .flatMap(ItemOwnership.Registration::voidableFrom)
-                        .map(shell::minute)
+                        .map(consolePageContext::minute)
                         .orElse(""));
     }
 
@@ -107,21 +107,21 @@ public class DisputesPage implements TodoSource {
                 .filter(one -> row.startsWith(one + " "))
                 .findFirst();
         if (step.isEmpty()) {
-            return shell.refuse(shell.say("m.refused.NOTHING_TO_DO"));
+            return consolePageContext.refuse(consolePageContext.say("m.refused.NOTHING_TO_DO"));
         } else if (step.get() == DisputeAction.VOID
                 && pageAddress.text("confirmed-" + id).isEmpty()) {
-            return shell.refuse(shell.say("disputes.unconfirmed"));
+            return consolePageContext.refuse(consolePageContext.say("disputes.unconfirmed"));
         }
         return told(disputeDecisionService.decide(id, step.get()), "disputes.done." + step.get());
     }
 
     private @Nullable String told(OwnerRequestResult<?> answer, String done) {
         return answer instanceof OwnerRequestResult.Refused<?> refused
-                ? shell.refuse(shell.say(
+                ? consolePageContext.refuse(consolePageContext.say(
                         refused.reason() == OwnerRefusal.NO_OWNER
                                 ? "disputes.no-owner"
                                 : "m.refused." + refused.reason()))
-                : shell.go("disputes", done);
+                : consolePageContext.go("disputes", done);
     }
 
     @Override
@@ -129,6 +129,6 @@ public class DisputesPage implements TodoSource {
         long open = who.has(Role.BRAND_ADMIN) ? disputeDecisionService.countOpen() : 0;
         return open == 0
                 ? List.of()
-                : List.of(new Todo(shell.say("disputes.waiting", open), "/console/disputes.xhtml"));
+                : List.of(new Todo(consolePageContext.say("disputes.waiting", open), "/console/disputes.xhtml"));
     }
 }

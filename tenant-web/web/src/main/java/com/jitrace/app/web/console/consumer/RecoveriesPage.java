@@ -10,7 +10,7 @@ import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.RequestScoped;
@@ -24,15 +24,15 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class RecoveriesPage implements TodoSource {
     private final RecoveryDecisionService recoveryDecisionService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final PageAddress pageAddress;
     private @Nullable List<RecoveryDecisionService.CaseFile> all;
 
     @Inject
-    RecoveriesPage(RecoveryDecisionService recoveryDecisionService, Shell shell, PageAddress pageAddress) {
+    RecoveriesPage(RecoveryDecisionService recoveryDecisionService, ConsolePageContext consolePageContext, PageAddress pageAddress) {
         this.pageAddress = pageAddress;
         this.recoveryDecisionService = recoveryDecisionService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public List<RecoveryDecisionService.CaseFile> all() {
@@ -50,8 +50,8 @@ public class RecoveriesPage implements TodoSource {
     public String onRecord(RecoveryDecisionService.CaseFile file) {
         Verdict verdict = file.item().verdict();
 
-        return new VerdictWording(verdict, shell.text()).recorded()
-                + (isHandedOn(file) ? " " + shell.say("recoveries.handed-on") : "");
+        return new VerdictWording(verdict, consolePageContext.text()).recorded()
+                + (isHandedOn(file) ? " " + consolePageContext.say("recoveries.handed-on") : "");
     }
 
     public boolean isHandedOn(RecoveryDecisionService.CaseFile file) {
@@ -63,7 +63,7 @@ public class RecoveriesPage implements TodoSource {
     public @Nullable String announce(String id) {
         if (pageAddress.text("confirmed-" + id).isEmpty()
                 && all().stream().anyMatch(file -> file.request().getId().equals(id) && isHandedOn(file))) {
-            return shell.refuse(shell.say("disputes.unconfirmed"));
+            return consolePageContext.refuse(consolePageContext.say("disputes.unconfirmed"));
         }
         return told(recoveryDecisionService.decide(id, true));
     }
@@ -75,12 +75,12 @@ public class RecoveriesPage implements TodoSource {
     private @Nullable String told(OwnerRequestResult<RecoveryCase.Stage> answer) {
         return switch (answer) {
             case OwnerRequestResult.Granted<RecoveryCase.Stage> granted ->
-                shell.go("recoveries", "recoveries." + granted.value());
+                consolePageContext.go("recoveries", "recoveries." + granted.value());
             case OwnerRequestResult.Refused<RecoveryCase.Stage> first
             when first.reason() == OwnerRefusal.SECOND_OPERATOR ->
-                shell.go("recoveries", "m.refused." + first.reason());
+                consolePageContext.go("recoveries", "m.refused." + first.reason());
             case OwnerRequestResult.Refused<RecoveryCase.Stage> refused ->
-                shell.refuse(shell.say("m.refused." + refused.reason()));
+                consolePageContext.refuse(consolePageContext.say("m.refused." + refused.reason()));
         };
     }
 
@@ -89,6 +89,6 @@ public class RecoveriesPage implements TodoSource {
         long waiting = who.has(Role.BRAND_ADMIN) || who.has(Role.OPERATOR) ? recoveryDecisionService.waiting() : 0;
         return waiting == 0
                 ? List.of()
-                : List.of(new Todo(shell.say("recoveries.waiting", waiting), "/console/recoveries.xhtml"));
+                : List.of(new Todo(consolePageContext.say("recoveries.waiting", waiting), "/console/recoveries.xhtml"));
     }
 }

@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.console.insight.FilterOption;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -29,7 +29,7 @@ public class ReportsPage {
     private final ReportHandlingService reportHandlingService;
     private final CurrentUser user;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final Clock clock;
     private String commonAnswer = "";
     private @Nullable Optional<ProblemReport> chosen;
@@ -40,13 +40,13 @@ public class ReportsPage {
             ReportHandlingService reportHandlingService,
             CurrentUser user,
             PageAddress pageAddress,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             Clock clock) {
         this.pageAddress = pageAddress;
         this.clock = clock;
         this.reportHandlingService = reportHandlingService;
         this.user = user;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public record Row(
@@ -75,13 +75,13 @@ public class ReportsPage {
 
     public List<FilterOption> statuses() {
         return Stream.of(ReportStatus.values())
-                .map(one -> new FilterOption(one.name(), shell.say("report.status." + one)))
+                .map(one -> new FilterOption(one.name(), consolePageContext.say("report.status." + one)))
                 .toList();
     }
 
     public List<FilterOption> kinds() {
         return Stream.of(ReportKind.values())
-                .map(one -> new FilterOption(one.name(), shell.say("reports.kind." + one)))
+                .map(one -> new FilterOption(one.name(), consolePageContext.say("reports.kind." + one)))
                 .toList();
     }
 
@@ -96,12 +96,12 @@ public class ReportsPage {
                 ? pageAddress.texts("report")
                 : reportHandlingService.unclosed(filter(), shownAt());
         if (ids.isEmpty()) {
-            return shell.refuse(shell.say("reports.none-chosen"));
+            return consolePageContext.refuse(consolePageContext.say("reports.none-chosen"));
         }
         OptionalInt closed = reportHandlingService.close(ids, commonAnswer);
         return closed.isPresent()
-                ? shell.go("reports", "reports.closed-many", closed.getAsInt())
-                : shell.refuse(shell.say("reports.answer-needed", ReportHandlingService.ANSWER_CHARACTERS_MAX));
+                ? consolePageContext.go("reports", "reports.closed-many", closed.getAsInt())
+                : consolePageContext.refuse(consolePageContext.say("reports.answer-needed", ReportHandlingService.ANSWER_CHARACTERS_MAX));
     }
 
     public String getCommonAnswer() {
@@ -121,12 +121,12 @@ public class ReportsPage {
         return new Row(
                 report.id(),
                 report.reference(),
-                shell.say("report.kind." + report.words().kind()),
-                shell.say("reports.kind." + report.words().kind()),
-                report.words().whereIn(shell.text().language()),
+                consolePageContext.say("report.kind." + report.words().kind()),
+                consolePageContext.say("reports.kind." + report.words().kind()),
+                report.words().whereIn(consolePageContext.text().language()),
                 report.subject().serial(),
                 report.reportedAt(),
-                shell.say("report.status." + report.status()),
+                consolePageContext.say("report.status." + report.status()),
                 colour,
                 report.status() == ReportStatus.CLOSED);
     }
@@ -158,14 +158,14 @@ public class ReportsPage {
 
     public String seen() {
         return chosen().map(report -> report.subject().seen())
-                .filter(state -> shell.text().has("verdict." + state + ".label"))
-                .map(state -> shell.say("verdict." + state + ".label"))
+                .filter(state -> consolePageContext.text().has("verdict." + state + ".label"))
+                .map(state -> consolePageContext.say("verdict." + state + ".label"))
                 .orElse("");
     }
 
     public String details() {
         return chosen().map(report -> report.isErased()
-                        ? shell.say("report.erased")
+                        ? consolePageContext.say("report.erased")
                         : report.words().details())
                 .orElse("");
     }
@@ -177,7 +177,7 @@ public class ReportsPage {
     public String place() {
         return chosen().map(ProblemReport::words)
                 .map(words -> Regions.withCity(
-                        words.city(), words.region(), shell.text().language()))
+                        words.city(), words.region(), consolePageContext.text().language()))
                 .orElse("");
     }
 
@@ -197,7 +197,7 @@ public class ReportsPage {
     /** Closes the report; the consumer can see the answer, and the contact data are deleted. */
     public @Nullable String close() {
         return getAnswer().isBlank()
-                ? shell.refuse(shell.say("reports.no-answer"))
+                ? consolePageContext.refuse(consolePageContext.say("reports.no-answer"))
                 : become(ReportStatus.CLOSED, "reports.closed");
     }
 
@@ -208,19 +208,19 @@ public class ReportsPage {
 
     public @Nullable String erase() {
         return reportHandlingService.erase(getId())
-                ? shell.go("reports", "report.erased")
-                : shell.refuse(shell.say("error.409.text"));
+                ? consolePageContext.go("reports", "report.erased")
+                : consolePageContext.refuse(consolePageContext.say("error.409.text"));
     }
 
     private @Nullable String become(ReportStatus status, String told) {
         return reportHandlingService.answer(getId(), status, getAnswer())
-                ? shell.go("reports", told)
-                : shell.refuse(shell.say("reports.not-answered", ReportHandlingService.ANSWER_CHARACTERS_MAX));
+                ? consolePageContext.go("reports", told)
+                : consolePageContext.refuse(consolePageContext.say("reports.not-answered", ReportHandlingService.ANSWER_CHARACTERS_MAX));
     }
 
     /** The id of the open report: 32 hex digits, or "". */
     public String getId() {
-        return shell.parameter("id");
+        return consolePageContext.parameter("id");
     }
 
     public String getAnswer() {

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.customer;
 import com.jitrace.app.governance.customer.CustomerAccount;
 import com.jitrace.app.governance.customer.LicenceBalance;
 import com.jitrace.app.governance.customer.LicencePlan;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -15,22 +15,22 @@ import java.util.stream.Stream;
 @Named
 @RequestScoped
 public class CustomerAccountWording {
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    CustomerAccountWording(Shell shell) {
-        this.shell = shell;
+    CustomerAccountWording(ConsolePageContext consolePageContext) {
+        this.consolePageContext = consolePageContext;
     }
 
     public List<String> warnings(CustomerAccount account) {
         LicenceBalance balance = account.balance();
         return Stream.concat(
-                        account.suspension().map(one -> shell.say("notice.customer.suspended", one.reason())).stream(),
+                        account.suspension().map(one -> consolePageContext.say("notice.customer.suspended", one.reason())).stream(),
                         balance.warnings().stream().map(warning -> switch (warning) {
-                            case ENDS_SOON -> shell.say("notice.licence.ends-soon", shell.minute(balance.until()));
-                            case ENDED -> shell.say("notice.licence.ended", shell.minute(balance.until()));
-                            case FEW_CODES -> shell.say("notice.licence.few-codes", balance.left());
-                            case NO_CODES -> shell.say("notice.licence.no-codes");
+                            case ENDS_SOON -> consolePageContext.say("notice.licence.ends-soon", consolePageContext.minute(balance.until()));
+                            case ENDED -> consolePageContext.say("notice.licence.ended", consolePageContext.minute(balance.until()));
+                            case FEW_CODES -> consolePageContext.say("notice.licence.few-codes", balance.left());
+                            case NO_CODES -> consolePageContext.say("notice.licence.no-codes");
                         }))
                 .toList();
     }
@@ -42,22 +42,22 @@ public class CustomerAccountWording {
                         account.request().map(one -> "REQUEST").stream(),
                         account.balance().warnings().stream().map(Enum::name))
                 .flatMap(some -> some)
-                .map(tag -> shell.say("customers.tag." + tag))
+                .map(tag -> consolePageContext.say("customers.tag." + tag))
                 .toList();
     }
 
     public String until(CustomerAccount account) {
         return account.balance().until() == 0
                 ? "—"
-                : shell.minute(account.balance().until());
+                : consolePageContext.minute(account.balance().until());
     }
 
     public String plan(CustomerAccount account) {
-        return account.plan().map(LicencePlan::name).orElseGet(() -> shell.say("plans.none"));
+        return account.plan().map(LicencePlan::name).orElseGet(() -> consolePageContext.say("plans.none"));
     }
 
     public String offer(LicencePlan plan) {
-        return Stream.of(plan.name(), shell.say("plans.amounts", plan.codes(), plan.days()), plan.price())
+        return Stream.of(plan.name(), consolePageContext.say("plans.amounts", plan.codes(), plan.days()), plan.price())
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(" · "));
     }
@@ -65,11 +65,11 @@ public class CustomerAccountWording {
     /** "" without an open request. */
     public String request(CustomerAccount account) {
         return account.request()
-                .map(one -> shell.say(
+                .map(one -> consolePageContext.say(
                         one.proposed() ? "licence.request-proposed" : "licence.request-open",
                         one.askedBy(),
-                        shell.minute(one.askedAt()),
-                        shell.say("plans.amounts", one.codes(), one.days())))
+                        consolePageContext.minute(one.askedAt()),
+                        consolePageContext.say("plans.amounts", one.codes(), one.days())))
                 .orElse("");
     }
 }

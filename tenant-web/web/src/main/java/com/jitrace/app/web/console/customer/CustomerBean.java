@@ -5,7 +5,7 @@ import com.jitrace.app.governance.customer.CustomerSuspensionService;
 import com.jitrace.app.governance.customer.LicenceDecisionService;
 import com.jitrace.app.governance.customer.LicencePlan;
 import com.jitrace.app.governance.customer.LicencePlanService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -18,52 +18,52 @@ import org.jspecify.annotations.Nullable;
 public class CustomerBean {
     private @Nullable String plan;
     private String reason = "";
-    private final ChosenCustomer chosen;
+    private final SelectedCustomer selectedCustomer;
     private final LicenceDecisionService licenceDecisionService;
     private final LicencePlanService licencePlanService;
     private final CustomerSuspensionService customerSuspensionService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     CustomerBean(
-            ChosenCustomer chosen,
+            SelectedCustomer selectedCustomer,
             LicenceDecisionService licenceDecisionService,
             LicencePlanService licencePlanService,
             CustomerSuspensionService customerSuspensionService,
-            Shell shell) {
-        this.chosen = chosen;
+            ConsolePageContext consolePageContext) {
+        this.selectedCustomer = selectedCustomer;
         this.licenceDecisionService = licenceDecisionService;
         this.licencePlanService = licencePlanService;
         this.customerSuspensionService = customerSuspensionService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public @Nullable String propose() {
-        return switch (licenceDecisionService.propose(chosen.account())) {
-            case ProposalService.Stands stands -> shell.go("proposals", "proposals.made");
-            case ProposalService.NotTaken not -> shell.refuse(shell.say(not.code()));
+        return switch (licenceDecisionService.propose(selectedCustomer.account())) {
+            case ProposalService.Stands stands -> consolePageContext.go("proposals", "proposals.made");
+            case ProposalService.NotTaken not -> consolePageContext.refuse(consolePageContext.say(not.code()));
         };
     }
 
     public @Nullable String decline() {
-        return chosen.tell("customers.declined", licenceDecisionService.decline(chosen.account(), reason));
+        return selectedCustomer.tell("customers.declined", licenceDecisionService.decline(selectedCustomer.account(), reason));
     }
 
     public @Nullable String assign() {
-        return chosen.tell("plans.saved", licencePlanService.assign(chosen.account(), getPlan()));
+        return selectedCustomer.tell("plans.saved", licencePlanService.assign(selectedCustomer.account(), getPlan()));
     }
 
     public @Nullable String suspend() {
-        return chosen.tell("customers.suspended", customerSuspensionService.suspend(chosen.account(), reason));
+        return selectedCustomer.tell("customers.suspended", customerSuspensionService.suspend(selectedCustomer.account(), reason));
     }
 
     public @Nullable String resume() {
-        customerSuspensionService.resume(chosen.account());
-        return chosen.tell("notice.customer.resumed", List.of());
+        customerSuspensionService.resume(selectedCustomer.account());
+        return selectedCustomer.tell("notice.customer.resumed", List.of());
     }
 
     public String getPlan() {
-        return plan == null ? chosen.account().plan().map(LicencePlan::id).orElse("") : plan;
+        return plan == null ? selectedCustomer.account().plan().map(LicencePlan::id).orElse("") : plan;
     }
 
     public void setPlan(@Nullable String plan) {

@@ -14,23 +14,23 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class CustomerDomainsBean {
     private String name = "";
-    private final ChosenCustomer chosen;
+    private final SelectedCustomer selectedCustomer;
     private final DomainSupervisionService domainSupervisionService;
 
     @Inject
-    CustomerDomainsBean(ChosenCustomer chosen, DomainSupervisionService domainSupervisionService) {
-        this.chosen = chosen;
+    CustomerDomainsBean(SelectedCustomer selectedCustomer, DomainSupervisionService domainSupervisionService) {
+        this.selectedCustomer = selectedCustomer;
         this.domainSupervisionService = domainSupervisionService;
     }
 
     public List<BrandDomain> all() {
-        return domainSupervisionService.of(chosen.account());
+        return domainSupervisionService.of(selectedCustomer.account());
     }
 
     public @Nullable String remove() {
-        return chosen.tell(
+        return selectedCustomer.tell(
                 "domain.removed",
-                domainSupervisionService.remove(chosen.account(), name)
+                domainSupervisionService.remove(selectedCustomer.account(), name)
                         ? List.of()
                         : List.of(FieldFault.of("name", "domain.unknown")));
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.customer;
 
-import com.jitrace.app.governance.filing.DomainFiling;
+import com.jitrace.app.governance.filing.DomainIcpFiling;
 import com.jitrace.app.governance.filing.DomainVerificationFile;
 import com.jitrace.app.governance.filing.FilingService;
 import com.jitrace.app.governance.filing.FilingService.DomainEntries;
@@ -43,7 +43,7 @@ public class DomainFilingBean {
     @PostConstruct
     void load() {
         stored = filings.entries(domain());
-        DomainFiling filing = stored.map(DomainEntries::filing).orElse(DomainFiling.NONE);
+        DomainIcpFiling filing = stored.map(DomainEntries::filing).orElse(DomainIcpFiling.NONE);
         company = filing.company();
         registration = filing.registrationNumber();
         icp = filing.icp();
@@ -64,7 +64,7 @@ public class DomainFilingBean {
     }
 
     public @Nullable String save() {
-        DomainFiling filing = new DomainFiling(company, registration, icp, police, blockchain);
+        DomainIcpFiling filing = new DomainIcpFiling(company, registration, icp, police, blockchain);
         return saveResultMessages.tell(page(), "legal.saved", filings.save(domain(), filing));
     }
 

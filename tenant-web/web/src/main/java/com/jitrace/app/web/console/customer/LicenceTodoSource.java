@@ -5,7 +5,7 @@ import com.jitrace.app.governance.customer.CustomerAccountService;
 import com.jitrace.app.governance.customer.ExpiringLicenceFinder;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.Dependent;
@@ -21,18 +21,18 @@ public class LicenceTodoSource implements TodoSource {
     private final CustomerAccountService customerAccountService;
     private final ExpiringLicenceFinder expiringLicenceFinder;
     private final CustomerAccountWording customerAccountWording;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     LicenceTodoSource(
             CustomerAccountService customerAccountService,
             ExpiringLicenceFinder expiringLicenceFinder,
             CustomerAccountWording customerAccountWording,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.customerAccountService = customerAccountService;
         this.expiringLicenceFinder = expiringLicenceFinder;
         this.customerAccountWording = customerAccountWording;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @Override
@@ -55,7 +55,7 @@ public class LicenceTodoSource implements TodoSource {
         return customerAccountService.requests().stream()
                 .filter(one -> !one.proposed())
                 .map(one -> new Todo(
-                        shell.say("notice.licence.requested", one.brandName()),
+                        consolePageContext.say("notice.licence.requested", one.brandName()),
                         "/console/customer.xhtml?id=" + one.brand()));
     }
 
@@ -63,7 +63,7 @@ public class LicenceTodoSource implements TodoSource {
         return expiringLicenceFinder.all().stream()
                 .filter(one -> !one.past())
                 .map(one -> new Todo(
-                        shell.say("customers.ends", one.brandName(), shell.minute(one.until())),
+                        consolePageContext.say("customers.ends", one.brandName(), consolePageContext.minute(one.until())),
                         "/console/customer.xhtml?id=" + one.brand()));
     }
 }

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.customer;
 import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import com.jitrace.app.goods.media.PictureService;
 import com.jitrace.app.web.console.input.UploadedFormFile;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -18,13 +18,13 @@ public class LogoBean {
     private @Nullable UploadedFormFile file;
     private final PictureService pictureService;
     private final BrandPresentationService brandPresentationService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    LogoBean(PictureService pictureService, BrandPresentationService brandPresentationService, Shell shell) {
+    LogoBean(PictureService pictureService, BrandPresentationService brandPresentationService, ConsolePageContext consolePageContext) {
         this.pictureService = pictureService;
         this.brandPresentationService = brandPresentationService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** Its hash, or "". */
@@ -34,16 +34,16 @@ public class LogoBean {
 
     public @Nullable String upload() throws IOException {
         if (file == null || file.getSize() == 0) {
-            return shell.refuseAt("file", shell.say("product.no-picture"));
+            return consolePageContext.refuseAt("file", consolePageContext.say("product.no-picture"));
         }
         try (InputStream in = file.getInputStream()) {
             return switch (pictureService.take(in.readNBytes(PictureService.UPLOAD_BYTES_MAX + 1))) {
                 case PictureService.Taken taken -> keep(taken.hash(), "logo.saved");
                 case PictureService.NotTaken unreadable ->
-                    shell.refuseAt("file", shell.say("product.not-a-picture", PictureService.UPLOAD_BYTES_MAX >> 20));
+                    consolePageContext.refuseAt("file", consolePageContext.say("product.not-a-picture", PictureService.UPLOAD_BYTES_MAX >> 20));
                 case PictureService.NoSpace full ->
-                    shell.refuseAt(
-                            "file", shell.say("product.no-space-for-pictures", PictureService.SPACE_BYTES_MAX >> 20));
+                    consolePageContext.refuseAt(
+                            "file", consolePageContext.say("product.no-space-for-pictures", PictureService.SPACE_BYTES_MAX >> 20));
             };
         }
     }
@@ -54,8 +54,8 @@ public class LogoBean {
 
     private @Nullable String keep(String hash, String message) {
         return brandPresentationService.keepLogo(hash)
-                ? shell.go("domain", message)
-                : shell.refuse(shell.say("product.unknown-picture"));
+                ? consolePageContext.go("domain", message)
+                : consolePageContext.refuse(consolePageContext.say("product.unknown-picture"));
     }
 
     public @Nullable UploadedFormFile getFile() {

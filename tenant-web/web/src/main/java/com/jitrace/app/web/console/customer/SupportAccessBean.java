@@ -4,7 +4,7 @@ import com.jitrace.app.governance.support.SupportGrantService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.console.form.SaveResultMessages;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -18,18 +18,18 @@ public class SupportAccessBean {
     private final SupportGrantService supportGrantService;
     private final CurrentUser user;
     private final SaveResultMessages saveResultMessages;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     SupportAccessBean(
             SupportGrantService supportGrantService,
             CurrentUser user,
             SaveResultMessages saveResultMessages,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.supportGrantService = supportGrantService;
         this.user = user;
         this.saveResultMessages = saveResultMessages;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public boolean isAdministrator() {
@@ -40,7 +40,7 @@ public class SupportAccessBean {
     public String inForce() {
         return supportGrantService
                 .inForce()
-                .map(grant -> shell.say("support.in-force", grant.grantedBy(), shell.minute(grant.until())))
+                .map(grant -> consolePageContext.say("support.in-force", grant.grantedBy(), consolePageContext.minute(grant.until())))
                 .orElse("");
     }
 
@@ -50,7 +50,7 @@ public class SupportAccessBean {
 
     public String end() {
         supportGrantService.end();
-        return shell.go("licence", "support.ended");
+        return consolePageContext.go("licence", "support.ended");
     }
 
     public int getHours() {

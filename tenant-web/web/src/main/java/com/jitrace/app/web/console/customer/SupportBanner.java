@@ -3,8 +3,8 @@ package com.jitrace.app.web.console.customer;
 import com.jitrace.app.governance.support.SupportSessionService;
 import com.jitrace.app.organisation.account.SupportGrant;
 import com.jitrace.app.organisation.session.RequestOrigin;
-import com.jitrace.app.web.console.layout.Shell;
-import com.jitrace.app.web.security.SupportFilter;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.security.SupportAccessFilter;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.ExternalContext;
 import jakarta.faces.context.FacesContext;
@@ -17,18 +17,18 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class SupportBanner {
     private final SupportSessionService supportSessionService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    SupportBanner(SupportSessionService supportSessionService, Shell shell) {
+    SupportBanner(SupportSessionService supportSessionService, ConsolePageContext consolePageContext) {
         this.supportSessionService = supportSessionService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** "" outside a brand's console. */
     public String text() {
-        return request().getRequestMap().get(SupportFilter.GRANT) instanceof SupportGrant grant
-                ? shell.say("support.banner", grant.brandName(), shell.minute(grant.until()))
+        return request().getRequestMap().get(SupportAccessFilter.GRANT) instanceof SupportGrant grant
+                ? consolePageContext.say("support.banner", grant.brandName(), consolePageContext.minute(grant.until()))
                 : "";
     }
 
@@ -36,16 +36,16 @@ public class SupportBanner {
     public String grantOf(String brand) {
         return supportSessionService
                 .grantOf(brand)
-                .map(grant -> shell.say("support.in-force", grant.grantedBy(), shell.minute(grant.until())))
+                .map(grant -> consolePageContext.say("support.in-force", grant.grantedBy(), consolePageContext.minute(grant.until())))
                 .orElse("");
     }
 
     public @Nullable String enter(String brand) {
         RequestOrigin.requireRecentFactor();
         if (supportSessionService.grantOf(brand).isEmpty()) {
-            return shell.refuse(shell.say("error.NO_SUPPORT_ACCESS.text"));
+            return consolePageContext.refuse(consolePageContext.say("error.NO_SUPPORT_ACCESS.text"));
         }
-        request().getSessionMap().put(SupportFilter.BRAND, brand);
+        request().getSessionMap().put(SupportAccessFilter.BRAND, brand);
         return "/console/search.xhtml?faces-redirect=true";
     }
 

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.customer;
 import com.jitrace.app.governance.customer.CustomerAccountService;
 import com.jitrace.app.governance.customer.MonthlyUsage;
 import com.jitrace.app.governance.customer.UsageFileService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -24,18 +24,18 @@ public class UsageBean {
     private final CustomerAccountService customerAccountService;
     private final UsageFileService usageFileService;
     private final Clock clock;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     UsageBean(
             CustomerAccountService customerAccountService,
             UsageFileService usageFileService,
             Clock clock,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.customerAccountService = customerAccountService;
         this.usageFileService = usageFileService;
         this.clock = clock;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** The present one first. */
@@ -53,12 +53,12 @@ public class UsageBean {
     }
 
     public String megabytes() {
-        return shell.number(Math.ceilDiv(own().storedBytes(), 1L << 20));
+        return consolePageContext.number(Math.ceilDiv(own().storedBytes(), 1L << 20));
     }
 
     public String order() {
         usageFileService.order(chosen());
-        return shell.go("jobs", "usage.ordered");
+        return consolePageContext.go("jobs", "usage.ordered");
     }
 
     private YearMonth chosen() {

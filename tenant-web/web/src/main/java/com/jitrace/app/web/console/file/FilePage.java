@@ -23,7 +23,7 @@ import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.PlaceField;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.FacesContext;
 import jakarta.inject.Inject;
@@ -53,7 +53,7 @@ public class FilePage {
     private final JobService jobService;
     private final PlaceField placeField;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     FilePage(
@@ -61,12 +61,12 @@ public class FilePage {
             JobService jobService,
             PlaceField placeField,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.fileImportService = fileImportService;
         this.jobService = jobService;
         this.placeField = placeField;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     static String address(String id) {
@@ -105,20 +105,20 @@ public class FilePage {
     }
 
     public String title() {
-        return file().map(file -> shell.say(
+        return file().map(file -> consolePageContext.say(
                         "import.title",
-                        shell.say(
+                        consolePageContext.say(
                                 file.kind().equals(MovementImporter.KIND)
                                         ? UploadBean.actKey(file.options().text(MovementImporter.ACT))
                                         : "import.kind." + file.kind())))
-                .orElseGet(() -> shell.say("movements.title"));
+                .orElseGet(() -> consolePageContext.say("movements.title"));
     }
 
     /** The page that lists what the file is about. */
     public String listPage() {
         return switch (kind()) {
             case CatalogueImporter.KIND -> "products";
-            case MovementImporter.KIND -> shell.goodsPage();
+            case MovementImporter.KIND -> consolePageContext.goodsPage();
             case TranslationImporter.KIND -> "brand";
             case VoucherImporter.KIND -> "aftersales";
             case LineImporter.KIND -> "pack";
@@ -170,7 +170,7 @@ public class FilePage {
                 outcome() instanceof ImportResult.Preview preview
                         ? preview.check()
                         : ImportFileCheck.of(MappedTable.EMPTY, ImportOptions.NONE),
-                shell.text());
+                consolePageContext.text());
     }
 
     public List<ImportPreviewForm.FaultLine> faults() {
@@ -207,8 +207,8 @@ public class FilePage {
     public String stopped() {
         return !isOpen() || job().isEmpty()
                 ? ""
-                : (shell.say("import.job-ended", file().orElseThrow().recorded()) + " "
-                                + shell.say(
+                : (consolePageContext.say("import.job-ended", file().orElseThrow().recorded()) + " "
+                                + consolePageContext.say(
                                         job().getFirst().reason(),
                                         job().getFirst().argument()))
                         .strip();
@@ -217,7 +217,7 @@ public class FilePage {
     /** "" until the file is recorded. */
     public String receipt() {
         return outcome() instanceof ImportResult.Receipt receipt && receipt.isRecorded()
-                ? shell.say(
+                ? consolePageContext.say(
                         kind().equals(MovementImporter.KIND) ? "movements.done" : "import.done." + kind(),
                         receipt.file().recorded())
                 : "";
@@ -228,7 +228,7 @@ public class FilePage {
         List<Integer> lines = outcome() instanceof ImportResult.Receipt receipt ? receipt.leftOut() : List.of();
         return lines.isEmpty()
                 ? ""
-                : shell.say(
+                : consolePageContext.say(
                         "movements.left-out",
                         lines.size(),
                         lines.stream()
@@ -247,7 +247,7 @@ public class FilePage {
             fileImportService.correct(pageAddress.text("id"), file -> sent());
             return redirect(pageAddress.encoded(pageAddress.text("id")));
         } catch (UnreadableTableException e) {
-            return shell.refuse(e.fault().in(shell.text()));
+            return consolePageContext.refuse(e.fault().in(consolePageContext.text()));
         }
     }
 
@@ -267,7 +267,7 @@ public class FilePage {
                 pageAddress.text("id"), options.with(ImportOptions.LEAVE_OUT, leaveOut), ROWS_AT_ONCE_MAX);
         if (outcome instanceof ImportResult.Refused refused) {
             outcome = null;
-            return shell.refuse(refused.fault().in(shell.text()));
+            return consolePageContext.refuse(refused.fault().in(consolePageContext.text()));
         }
         return redirect(file().map(StagedFile::id).orElse(""));
     }

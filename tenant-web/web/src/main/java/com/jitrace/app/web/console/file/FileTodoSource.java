@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.file;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.importing.FileImportService;
 import com.jitrace.app.web.console.layout.Navigation;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.Dependent;
@@ -15,13 +15,13 @@ import java.util.List;
 class FileTodoSource implements TodoSource {
     private final FileImportService fileImportService;
     private final Navigation navigation;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    FileTodoSource(FileImportService fileImportService, Navigation navigation, Shell shell) {
+    FileTodoSource(FileImportService fileImportService, Navigation navigation, ConsolePageContext consolePageContext) {
         this.fileImportService = fileImportService;
         this.navigation = navigation;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @Override
@@ -30,7 +30,7 @@ class FileTodoSource implements TodoSource {
                 ? List.of()
                 : fileImportService.unfinished().stream()
                         .map(file -> new Todo(
-                                shell.say("home.import", shell.say("import.kind." + file.kind())),
+                                consolePageContext.say("home.import", consolePageContext.say("import.kind." + file.kind())),
                                 FilePage.address(file.id())))
                         .toList();
     }

@@ -8,7 +8,7 @@ import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportCorrections;
 import com.jitrace.app.table.MappedTable;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Texts;
 import jakarta.faces.model.SelectItem;
@@ -99,7 +99,7 @@ public record ImportPreviewForm(ImportFileCheck check, Texts texts) {
 
     /** Those that have a header or values. */
     public List<ColumnLine> columns() {
-        Table table = check.file().table();
+        ImportTable table = check.file().table();
         return IntStream.range(0, table.header().size())
                 .filter(column -> !table.header().get(column).isEmpty() || table.hasValues(column))
                 .mapToObj(column -> new ColumnLine(
@@ -148,7 +148,7 @@ public record ImportPreviewForm(ImportFileCheck check, Texts texts) {
 
     private FaultLine line(FieldFault fault) {
         int column = check.file().columnOf(fault);
-        String name = column < 0 ? "" : Table.cell(check.file().table().header(), column);
+        String name = column < 0 ? "" : ImportTable.cell(check.file().table().header(), column);
         String advice = fault.withoutParameters(texts);
         // a column that is unknown or missing is named once
         if (check.isUnclear(column) || (column < 0 && fault.code().endsWith("MISSING"))) {

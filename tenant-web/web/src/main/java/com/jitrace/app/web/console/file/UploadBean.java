@@ -23,7 +23,7 @@ import com.jitrace.app.text.DateTimeInput;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.PlaceField;
 import com.jitrace.app.web.console.input.UploadedFormFile;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.FacesContext;
 import jakarta.faces.model.SelectItem;
@@ -53,7 +53,7 @@ public class UploadBean {
     private final FileImportService fileImportService;
     private final PlaceField placeField;
     private final UnitOfWork unitOfWork;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final UploadedZipService uploadedZipService;
     private final MovementImporter movementImporter;
 
@@ -62,14 +62,14 @@ public class UploadBean {
             FileImportService fileImportService,
             PlaceField placeField,
             UnitOfWork unitOfWork,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             UploadedZipService uploadedZipService,
             MovementImporter movementImporter) {
         this.uploadedZipService = uploadedZipService;
         this.fileImportService = fileImportService;
         this.placeField = placeField;
         this.unitOfWork = unitOfWork;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
         this.movementImporter = movementImporter;
     }
 
@@ -81,7 +81,7 @@ public class UploadBean {
     public @Nullable String checkMovements() throws IOException {
         Optional<ZoneId> known = DateTimeInput.zone(zone);
         return known.isEmpty()
-                ? shell.refuseAt("zone", shell.say("table.zone-unknown"))
+                ? consolePageContext.refuseAt("zone", consolePageContext.say("table.zone-unknown"))
                 : upload(MovementImporter.KIND, MovementImporter.options(act, known.get()));
     }
 
@@ -98,7 +98,7 @@ public class UploadBean {
     public @Nullable String checkPassports(String pack, String subject) throws IOException {
         return upload(
                 PassportImporter.KIND,
-                PassportImporter.options(pack, subject, shell.text().language()));
+                PassportImporter.options(pack, subject, consolePageContext.text().language()));
     }
 
     public @Nullable String checkAttachments(String party, String fileKind) throws IOException {
@@ -112,7 +112,7 @@ public class UploadBean {
     }
 
     public @Nullable String checkVouchers() throws IOException {
-        return upload(VoucherImporter.KIND, ImportOptions.of(VoucherImporter.CAMPAIGN, shell.parameter("id")));
+        return upload(VoucherImporter.KIND, ImportOptions.of(VoucherImporter.CAMPAIGN, consolePageContext.parameter("id")));
     }
 
     public @Nullable String checkSerials(ImportOptions options) throws IOException {
@@ -120,7 +120,7 @@ public class UploadBean {
     }
 
     public @Nullable String checkWaste(String printed) throws IOException {
-        return upload(WasteImporter.KIND, WasteImporter.options(shell.parameter("id"), printed));
+        return upload(WasteImporter.KIND, WasteImporter.options(consolePageContext.parameter("id"), printed));
     }
 
     /** Without a file, the fields {@code quantity-GTIN} are the order. */
@@ -136,7 +136,7 @@ public class UploadBean {
                     }
                 });
         if (quantities.isEmpty() == (file == null)) {
-            return shell.refuse(shell.say("print.quantities-or-file"));
+            return consolePageContext.refuse(consolePageContext.say("print.quantities-or-file"));
         }
         return file == null
                 ? stage(CodeOrderImporter.KIND, CodeOrderImporter.file(quantities), options)
@@ -145,7 +145,7 @@ public class UploadBean {
 
     private @Nullable String upload(String kind, ImportOptions options) throws IOException {
         if (file == null) {
-            return shell.refuseAt("file", shell.say("products.no-file"));
+            return consolePageContext.refuseAt("file", consolePageContext.say("products.no-file"));
         }
         byte[] sheet;
         try (InputStream in = file.getInputStream()) {
@@ -159,7 +159,7 @@ public class UploadBean {
                 case UploadedZipService.Stored stored ->
                     stage(kind, sheet, options.with(UploadedZip.OPTION, stored.id()));
                 case UploadedZipService.Refused refused ->
-                    shell.refuseAt("archive", refused.why().in(shell.text()));
+                    consolePageContext.refuseAt("archive", refused.why().in(consolePageContext.text()));
             };
         }
     }
@@ -168,7 +168,7 @@ public class UploadBean {
         try {
             return FilePage.redirect(fileImportService.upload(kind, bytes, options));
         } catch (UnreadableTableException e) {
-            return shell.refuseAt("file", e.fault().in(shell.text()));
+            return consolePageContext.refuseAt("file", e.fault().in(consolePageContext.text()));
         }
     }
 
@@ -178,7 +178,7 @@ public class UploadBean {
 
     public List<SelectItem> acts() {
         return movementImporter.actsOf(unitOfWork).stream()
-                .map(one -> new SelectItem(one, shell.say(actKey(one))))
+                .map(one -> new SelectItem(one, consolePageContext.say(actKey(one))))
                 .toList();
     }
 

@@ -5,7 +5,7 @@ import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.web.console.insight.FilterOption;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -21,19 +21,19 @@ import org.jspecify.annotations.Nullable;
 public class ChannelFilters {
     private final ChannelViewService channelViewService;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private ChannelViewService.@Nullable Choices choices;
 
     @Inject
-    ChannelFilters(ChannelViewService channelViewService, PageAddress pageAddress, Shell shell) {
+    ChannelFilters(ChannelViewService channelViewService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.channelViewService = channelViewService;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public List<FilterOption> periods() {
         return ChannelFilterParser.OTHER_DAYS.stream()
-                .map(days -> new FilterOption(days.toString(), shell.say("time.days", days)))
+                .map(days -> new FilterOption(days.toString(), consolePageContext.say("time.days", days)))
                 .toList();
     }
 
@@ -60,8 +60,8 @@ public class ChannelFilters {
                         Stream.of(chosen).filter(place -> !place.isEmpty()))
                 .distinct()
                 .map(code ->
-                        new FilterOption(code, Regions.name(code, shell.text().language())))
-                .sorted(Comparator.comparing(FilterOption::label, Collator.getInstance(shell.locale())))
+                        new FilterOption(code, Regions.name(code, consolePageContext.text().language())))
+                .sorted(Comparator.comparing(FilterOption::label, Collator.getInstance(consolePageContext.locale())))
                 .toList();
     }
 

@@ -4,7 +4,7 @@ import com.jitrace.app.channel.flow.ChannelFilter;
 import com.jitrace.app.channel.flow.ChannelViewService;
 import com.jitrace.app.channel.flow.CheckCounts;
 import com.jitrace.app.channel.flow.DailyCheckSum;
-import com.jitrace.app.channel.flow.GoodsFlow;
+import com.jitrace.app.channel.flow.RegionalGoodsFlow;
 import com.jitrace.app.channel.flow.OutOfTerritoryItems;
 import com.jitrace.app.channel.flow.PartnerDiversionRank;
 import com.jitrace.app.channel.flow.PlaceCheckSum;
@@ -12,7 +12,7 @@ import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -31,7 +31,7 @@ public class ChannelsPage {
     /** All that the page shows, read once for a request. */
     private record Sums(
             List<PlaceCheckSum> places,
-            List<GoodsFlow> cityFlows,
+            List<RegionalGoodsFlow> cityFlows,
             List<PartnerDiversionRank> leaders,
             List<DailyCheckSum> days,
             OutOfTerritoryItems outside,
@@ -40,25 +40,25 @@ public class ChannelsPage {
 
     private final ChannelViewService channelViewService;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable Sums sums;
     private @Nullable List<?> rows;
 
     @Inject
-    ChannelsPage(ChannelViewService channelViewService, PageAddress pageAddress, Shell shell) {
+    ChannelsPage(ChannelViewService channelViewService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.channelViewService = channelViewService;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     private Sums sums() {
         if (sums == null) {
             ChannelFilter filter = filter();
             List<PlaceCheckSum> places = channelViewService.places(filter);
-            List<GoodsFlow> flows = channelViewService.cityFlows(filter);
+            List<RegionalGoodsFlow> flows = channelViewService.cityFlows(filter);
             long countries = Stream.concat(
                             places.stream().map(PlaceCheckSum::place),
-                            flows.stream().map(GoodsFlow::from))
+                            flows.stream().map(RegionalGoodsFlow::from))
                     .filter(place -> !place.isEmpty())
                     .map(MapView::country)
                     .distinct()
@@ -80,11 +80,11 @@ public class ChannelsPage {
     }
 
     /** The map of one region shows its cities. */
-    private Optional<ChannelMap> map(ChannelFilter filter, List<PlaceCheckSum> places, List<GoodsFlow> flows) {
+    private Optional<ChannelMap> map(ChannelFilter filter, List<PlaceCheckSum> places, List<RegionalGoodsFlow> flows) {
         List<PlaceCheckSum> cities = Regions.known(filter.place()) ? channelViewService.cities(filter) : List.of();
         return cities.isEmpty()
-                ? MapDrawing.of(places, flows, shell.text())
-                : MapDrawing.ofRegion(filter.place(), cities, flows, shell.text());
+                ? MapDrawing.of(places, flows, consolePageContext.text())
+                : MapDrawing.ofRegion(filter.place(), cities, flows, consolePageContext.text());
     }
 
     public CheckCounts checks() {
@@ -112,7 +112,7 @@ public class ChannelsPage {
     }
 
     public String trend() {
-        return TrendChart.data(sums().days(), shell.text());
+        return TrendChart.data(sums().days(), consolePageContext.text());
     }
 
     public String tab() {
@@ -137,15 +137,15 @@ public class ChannelsPage {
     /** The address of a table's CSV file, with this page's filters and language. */
     public String export(String table) {
         return pageAddress.with("tab", table).replace("flows.xhtml", "flows-export") + "&lang="
-                + shell.text().language().tag();
+                + consolePageContext.text().language().tag();
     }
 
     /** With its country, unless it is a region and all places on the page are in one country. */
     public String place(String code) {
         if (code.isEmpty()) {
-            return shell.say("flows.no-place");
+            return consolePageContext.say("flows.no-place");
         }
-        Language language = shell.text().language();
+        Language language = consolePageContext.text().language();
         return sums().oneCountry() && !AdministrativeDivisions.known(code)
                 ? Regions.shortName(code, language)
                 : Regions.name(code, language);

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.flow;
 
 import com.jitrace.app.channel.flow.CheckCounts;
-import com.jitrace.app.channel.flow.GoodsFlow;
+import com.jitrace.app.channel.flow.RegionalGoodsFlow;
 import com.jitrace.app.channel.flow.OutOfTerritoryItems;
 import com.jitrace.app.channel.flow.PlaceCheckSum;
 import com.jitrace.app.geo.AreaHierarchy;
@@ -71,17 +71,17 @@ final class MapDrawing {
     }
 
     /** Empty while no check has a place. */
-    static Optional<ChannelMap> of(List<PlaceCheckSum> places, List<GoodsFlow> flows, Texts texts) {
+    static Optional<ChannelMap> of(List<PlaceCheckSum> places, List<RegionalGoodsFlow> flows, Texts texts) {
         return MapView.of(places, flows).map(view -> new MapDrawing(view, places, texts).draw(flows));
     }
 
     /** The cities of one region as dots, with the flows that end there. */
     static Optional<ChannelMap> ofRegion(
-            String region, List<PlaceCheckSum> cities, List<GoodsFlow> flows, Texts texts) {
+            String region, List<PlaceCheckSum> cities, List<RegionalGoodsFlow> flows, Texts texts) {
         return MapView.ofRegion(region, cities).map(view -> new MapDrawing(view, cities, texts).draw(flows));
     }
 
-    private ChannelMap draw(List<GoodsFlow> flows) {
+    private ChannelMap draw(List<RegionalGoodsFlow> flows) {
         List<MapOutline> parts = view.countries().stream()
                 .flatMap(country -> MapOutlines.of(country).stream())
                 .filter(view::shows)
@@ -182,7 +182,7 @@ final class MapDrawing {
         return Regions.shortName(region, texts.language());
     }
 
-    private List<ChannelMap.Arrow> arrows(List<GoodsFlow> flows) {
+    private List<ChannelMap.Arrow> arrows(List<RegionalGoodsFlow> flows) {
         long most =
                 flows.stream().mapToLong(flow -> flow.outside().items()).max().orElse(1);
         return flows.stream()
@@ -198,7 +198,7 @@ final class MapDrawing {
     }
 
     /** Bent to its left, so that flows in both directions do not cover each other. */
-    private ChannelMap.Arrow arrow(GoodsFlow flow, MapOutline from, MapOutline to, long most) {
+    private ChannelMap.Arrow arrow(RegionalGoodsFlow flow, MapOutline from, MapOutline to, long most) {
         int x = view.x(to);
         int y = view.y(to);
         double bendX = (view.x(from) + x) / 2.0 + (y - view.y(from)) * BEND;

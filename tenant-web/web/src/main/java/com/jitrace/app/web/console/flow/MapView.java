@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.flow;
 
-import com.jitrace.app.channel.flow.GoodsFlow;
+import com.jitrace.app.channel.flow.RegionalGoodsFlow;
 import com.jitrace.app.channel.flow.PlaceCheckSum;
 import com.jitrace.app.geo.MapOutline;
 import com.jitrace.app.geo.MapOutline.Box;
@@ -33,15 +33,15 @@ record MapView(Box box, List<String> countries) {
     private static final double SHOWN_SHARE_MIN = 0.9;
 
     /** Shows the countries with most of the checks and most of the flows; empty if none of them has an outline. */
-    static Optional<MapView> of(List<PlaceCheckSum> places, List<GoodsFlow> flows) {
+    static Optional<MapView> of(List<PlaceCheckSum> places, List<RegionalGoodsFlow> flows) {
         List<PlaceCheckSum> placed =
                 places.stream().filter(sum -> !sum.place().isEmpty()).toList();
-        List<GoodsFlow> drawn =
+        List<RegionalGoodsFlow> drawn =
                 flows.stream().filter(flow -> !flow.from().isEmpty()).toList();
         List<String> main = Stream.of(
                         mostOf(placed, PlaceCheckSum::place, sum -> sum.checks().all()),
-                        mostOf(flows, GoodsFlow::to, flow -> flow.outside().items()),
-                        mostOf(drawn, GoodsFlow::from, flow -> flow.outside().items()))
+                        mostOf(flows, RegionalGoodsFlow::to, flow -> flow.outside().items()),
+                        mostOf(drawn, RegionalGoodsFlow::from, flow -> flow.outside().items()))
                 .flatMap(List::stream)
                 .distinct()
                 .toList();

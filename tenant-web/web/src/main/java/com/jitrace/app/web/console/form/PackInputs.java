@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.form;
 import com.jitrace.app.extension.PackField;
 import com.jitrace.app.goods.media.MediaUploadService;
 import com.jitrace.app.web.console.input.UploadedFormFile;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.FacesContext;
 import jakarta.inject.Inject;
@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class PackInputs {
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final MediaUploadService mediaUploadService;
 
     @Inject
-    PackInputs(Shell shell, MediaUploadService mediaUploadService) {
+    PackInputs(ConsolePageContext consolePageContext, MediaUploadService mediaUploadService) {
         this.mediaUploadService = mediaUploadService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** The sent values by {@code pack.attribute}, with the empty ones. */
@@ -68,7 +68,7 @@ public class PackInputs {
                     case MediaUploadService.Taken file ->
                         context.getAttributes().put(parameter, file);
                     case MediaUploadService.NotTaken why -> {
-                        shell.refuse(shell.say(why.reason(), why.megabytesMax()));
+                        consolePageContext.refuse(consolePageContext.say(why.reason(), why.megabytesMax()));
                         // the step must not be recorded without it
                         context.renderResponse();
                     }
@@ -82,7 +82,7 @@ public class PackInputs {
     }
 
     public List<AttributeForm> forms(List<PackField> fields) {
-        return AttributeForm.of(fields, shell.locale());
+        return AttributeForm.of(fields, consolePageContext.locale());
     }
 
     /** What was sent, or else what is stored. */

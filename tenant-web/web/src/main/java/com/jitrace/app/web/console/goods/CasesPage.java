@@ -7,7 +7,7 @@ import com.jitrace.app.web.console.form.ItemNumberConversion;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.form.RangeForm;
 import com.jitrace.app.web.console.insight.FilterOption;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -23,7 +23,7 @@ public class CasesPage {
 
     private final CasePackingService casePackingService;
     private final MovementResultMessages movementResultMessages;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final ProductListQueries productListQueries;
     private @Nullable List<FilterOption> orders;
     private final RangeForm range = new RangeForm();
@@ -36,12 +36,12 @@ public class CasesPage {
     CasesPage(
             CasePackingService casePackingService,
             MovementResultMessages movementResultMessages,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             ProductListQueries productListQueries) {
         this.productListQueries = productListQueries;
         this.casePackingService = casePackingService;
         this.movementResultMessages = movementResultMessages;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public @Nullable String pack() {
@@ -52,8 +52,8 @@ public class CasesPage {
                 new CasePackingService.Line(range.selection(), lot.trim(), each, pallet), place.where());
         if (done instanceof CasePackingService.Packed packed) {
             return packed.pallet().isEmpty()
-                    ? shell.go("units", "cases.packed", packed.items(), packed.cases())
-                    : shell.go("units", "cases.on-pallet", packed.items(), packed.cases(), packed.pallet());
+                    ? consolePageContext.go("units", "cases.packed", packed.items(), packed.cases())
+                    : consolePageContext.go("units", "cases.on-pallet", packed.items(), packed.cases(), packed.pallet());
         }
         CasePackingService.Stopped stopped = (CasePackingService.Stopped) done;
         return movementResultMessages.tell("units", "pack", new RecordingResult.NotRecorded(stopped.refusals()));
@@ -73,8 +73,8 @@ public class CasesPage {
 
     private String words(ProductListQueries.@Nullable Unreleased free) {
         return free == null
-                ? shell.say("cases.none-free")
-                : shell.say("cases.free", ItemNumberConversion.of(free.first(), free.last()), free.others());
+                ? consolePageContext.say("cases.none-free")
+                : consolePageContext.say("cases.free", ItemNumberConversion.of(free.first(), free.last()), free.others());
     }
 
     public RangeForm getRange() {

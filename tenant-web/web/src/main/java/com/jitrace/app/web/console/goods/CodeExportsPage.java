@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.web.console.form.ItemNumberConversion;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -21,16 +21,16 @@ import org.jspecify.annotations.Nullable;
 public class CodeExportsPage {
     private final CodeDownloadService codeDownloadService;
     private final CurrentUser user;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable List<Row> rows;
     private @Nullable List<Download> downloads;
     private String link = "";
 
     @Inject
-    CodeExportsPage(CodeDownloadService codeDownloadService, CurrentUser user, Shell shell) {
+    CodeExportsPage(CodeDownloadService codeDownloadService, CurrentUser user, ConsolePageContext consolePageContext) {
         this.codeDownloadService = codeDownloadService;
         this.user = user;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /**
@@ -74,7 +74,7 @@ public class CodeExportsPage {
 
             return null;
         }
-        return shell.refuse(shell.say(
+        return consolePageContext.refuse(consolePageContext.say(
                 outcome instanceof CodeDownloadService.TooMany ? "export.too-many-links" : "export.gone",
                 CodeDownloadService.LINKS_MAX));
     }
@@ -96,12 +96,12 @@ public class CodeExportsPage {
 
     /** The page of an order shows only its own files. */
     private boolean isShown(String ref) {
-        return shell.parameter("batch").isEmpty() || shell.parameter("batch").equals(ref);
+        return consolePageContext.parameter("batch").isEmpty() || consolePageContext.parameter("batch").equals(ref);
     }
 
     private Download download(CodeDownload row) {
         return new Download(
-                row.ref(), row.fileName(), row.accountName(), shell.minute(row.at()), row.rowsGiven(), row.sha256());
+                row.ref(), row.fileName(), row.accountName(), consolePageContext.minute(row.at()), row.rowsGiven(), row.sha256());
     }
 
     private Row row(Job job) {
@@ -110,13 +110,13 @@ public class CodeExportsPage {
         return new Row(
                 job.id(),
                 what(job),
-                shell.minute(job.createdAt()),
+                consolePageContext.minute(job.createdAt()),
                 state,
-                shell.say("job.state." + state),
-                job.reason().isEmpty() ? "" : shell.say(job.reason(), job.argument()),
+                consolePageContext.say("job.state." + state),
+                job.reason().isEmpty() ? "" : consolePageContext.say(job.reason(), job.argument()),
                 file.isPresent(),
                 file.map(Job.Result::sha256).orElse(""),
-                file.map(Job.Result::until).map(shell::minute).orElse(""));
+                file.map(Job.Result::until).map(consolePageContext::minute).orElse(""));
     }
 
     /** For example: 500 codes of batch 7F3KQ, items 1–500. */
@@ -126,9 +126,9 @@ public class CodeExportsPage {
         int last = Math.toIntExact(asked.whole("last"));
         boolean labels = !asked.text("format").equals("CSV");
         boolean secret = !labels && (asked.get("secret").isEmpty() || asked.whole("secret") == 1);
-        return shell.say("export.what", last - first + 1, asked.text("batch"), ItemNumberConversion.of(first, last))
+        return consolePageContext.say("export.what", last - first + 1, asked.text("batch"), ItemNumberConversion.of(first, last))
                 + " · "
-                + shell.say(
+                + consolePageContext.say(
                         labels
                                 ? "export." + asked.text("format").toLowerCase(Locale.ROOT)
                                 : secret ? "export.csv" : "export.print");

@@ -5,7 +5,7 @@ import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.JobService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.SubmissionList;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -20,7 +20,7 @@ public class CodeOrderWording {
     private final GoodsNameQueries goodsNameQueries;
     private final SubmissionList submissionList;
     private final JobService jobService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     CodeOrderWording(
@@ -28,12 +28,12 @@ public class CodeOrderWording {
             GoodsNameQueries goodsNameQueries,
             SubmissionList submissionList,
             JobService jobService,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.productListQueries = productListQueries;
         this.goodsNameQueries = goodsNameQueries;
         this.submissionList = submissionList;
         this.jobService = jobService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /**
@@ -84,7 +84,7 @@ public class CodeOrderWording {
             state = "running";
         } else {
             state = job != null && job.state() == Job.State.FAILED ? "failed" : "cancelled";
-            advice = job == null || job.reason().isEmpty() ? "" : shell.say(job.reason(), job.argument());
+            advice = job == null || job.reason().isEmpty() ? "" : consolePageContext.say(job.reason(), job.argument());
         }
         return new Row(
                 batch.ref(),
@@ -92,7 +92,7 @@ public class CodeOrderWording {
                 batch.count(),
                 batch.orderedAt(),
                 state,
-                shell.say(state.equals("waiting") && !advice.isEmpty() ? "codes.state.held" : "codes.state." + state),
+                consolePageContext.say(state.equals("waiting") && !advice.isEmpty() ? "codes.state.held" : "codes.state." + state),
                 advice,
                 job == null ? 0 : job.done());
     }

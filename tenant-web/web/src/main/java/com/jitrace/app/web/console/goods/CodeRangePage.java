@@ -3,11 +3,11 @@ package com.jitrace.app.web.console.goods;
 import com.jitrace.app.goods.code.CodeCancellationService;
 import com.jitrace.app.goods.code.CodeExportService;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.ReleaseRange;
+import com.jitrace.app.goods.movement.command.ReleaseRangeCommand;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.form.RangeForm;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -22,7 +22,7 @@ public class CodeRangePage {
     private final CodeExportService codeExportService;
     private final MovementService movementService;
     private final CodeCancellationService codeCancellationService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     private MovementResultMessages movementResultMessages;
@@ -37,17 +37,17 @@ public class CodeRangePage {
             CodeExportService codeExportService,
             MovementService movementService,
             CodeCancellationService codeCancellationService,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.codeExportService = codeExportService;
         this.movementService = movementService;
         this.codeCancellationService = codeCancellationService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** The list of batches links to this page with the batch as a parameter. */
     @PostConstruct
     void begin() {
-        range.setBatch(shell.parameter("batch"));
+        range.setBatch(consolePageContext.parameter("batch"));
     }
 
     public @Nullable String export() {
@@ -55,8 +55,8 @@ public class CodeRangePage {
         String file = secret ? "csv" : "print";
         CodeExportService.Asking asking = codeExportService.ask(wanted.ref(), file, wanted.first(), wanted.last());
         return asking instanceof CodeExportService.Asked asked
-                ? shell.go("codes?batch=" + wanted.ref(), "export.asked", asked.codes(), asked.of())
-                : shell.refuse(shell.say(
+                ? consolePageContext.go("codes?batch=" + wanted.ref(), "export.asked", asked.codes(), asked.of())
+                : consolePageContext.refuse(consolePageContext.say(
                         ((CodeExportService.NotAsked) asking).code(),
                         ((CodeExportService.NotAsked) asking).argument()));
     }
@@ -68,20 +68,20 @@ public class CodeRangePage {
                 : movementResultMessages.tell(
                         "codes?batch=" + wanted.ref(),
                         "release",
-                        movementService.record(new ReleaseRange(wanted, place.where())));
+                        movementService.record(new ReleaseRangeCommand(wanted, place.where())));
     }
 
     public @Nullable String cancel() {
         GoodsSelection.Range wanted = range.selection();
         if (wanted.ref().isEmpty()
                 || !confirmation.trim().toUpperCase(Locale.ROOT).equals(wanted.ref())) {
-            return shell.refuseAt("confirmation", shell.say("cancel.not-confirmed"));
+            return consolePageContext.refuseAt("confirmation", consolePageContext.say("cancel.not-confirmed"));
         }
         CodeCancellationService.Cancellation end =
                 codeCancellationService.cancel(wanted.ref(), wanted.first(), wanted.last());
         return end instanceof CodeCancellationService.Waiting waiting
-                ? shell.go("codes?batch=" + wanted.ref(), "cancel.sent", waiting.codes())
-                : shell.refuse(shell.say(
+                ? consolePageContext.go("codes?batch=" + wanted.ref(), "cancel.sent", waiting.codes())
+                : consolePageContext.refuse(consolePageContext.say(
                         ((CodeCancellationService.NotCancelled) end).code(),
                         ((CodeCancellationService.NotCancelled) end).argument()));
     }

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.goods;
 import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public class CodesPage {
     private final CodeOrderService codeOrderService;
     private final ProductListQueries productListQueries;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final PageAddress pageAddress;
     private final CodeOrderWording codeOrderWording;
 
@@ -33,12 +33,12 @@ public class CodesPage {
     CodesPage(
             CodeOrderService codeOrderService,
             ProductListQueries productListQueries,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             PageAddress pageAddress,
             CodeOrderWording codeOrderWording) {
         this.codeOrderService = codeOrderService;
         this.productListQueries = productListQueries;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
         this.pageAddress = pageAddress;
         this.codeOrderWording = codeOrderWording;
     }
@@ -51,9 +51,9 @@ public class CodesPage {
     public @Nullable String order() {
         CodeOrderService.Order outcome = codeOrderService.order(product, count);
         if (outcome instanceof CodeOrderService.NotOrdered not) {
-            return shell.refuseAt(product.isEmpty() ? "product" : "count", shell.say(not.code(), not.argument()));
+            return consolePageContext.refuseAt(product.isEmpty() ? "product" : "count", consolePageContext.say(not.code(), not.argument()));
         }
-        return shell.go("codes", "codes.ordered", count, ((CodeOrderService.Ordered) outcome).ref());
+        return consolePageContext.go("codes", "codes.ordered", count, ((CodeOrderService.Ordered) outcome).ref());
     }
 
     /** Codes that can still be ordered. */

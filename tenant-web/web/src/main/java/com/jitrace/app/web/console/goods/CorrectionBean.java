@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.CorrectRecord;
+import com.jitrace.app.goods.movement.command.CorrectRecordCommand;
 import com.jitrace.app.web.console.form.PlaceForm;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -15,26 +15,26 @@ import org.jspecify.annotations.Nullable;
 public class CorrectionBean {
     private final MovementService movementService;
     private final MovementResultMessages movementResultMessages;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final PlaceForm place = new PlaceForm();
     private long submission;
     private String confirmation = "";
 
     @Inject
-    CorrectionBean(MovementService movementService, MovementResultMessages movementResultMessages, Shell shell) {
+    CorrectionBean(MovementService movementService, MovementResultMessages movementResultMessages, ConsolePageContext consolePageContext) {
         this.movementService = movementService;
         this.movementResultMessages = movementResultMessages;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public @Nullable String correct() {
-        if (!confirmation.trim().equalsIgnoreCase(shell.say("goods.confirm-word"))) {
-            return shell.refuseAt("confirmation", shell.say("goods.not-confirmed"));
+        if (!confirmation.trim().equalsIgnoreCase(consolePageContext.say("goods.confirm-word"))) {
+            return consolePageContext.refuseAt("confirmation", consolePageContext.say("goods.not-confirmed"));
         }
         return place.unread()
                 ? movementResultMessages.noPlace(place)
                 : movementResultMessages.tell(
-                        "goods", "correct", movementService.record(new CorrectRecord(submission, place.where())));
+                        "goods", "correct", movementService.record(new CorrectRecordCommand(submission, place.where())));
     }
 
     public PlaceForm getPlace() {

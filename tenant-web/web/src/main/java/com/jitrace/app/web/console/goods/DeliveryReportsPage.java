@@ -7,8 +7,8 @@ import com.jitrace.app.goods.delivery.ReportedPieceState;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.web.console.form.ItemNumberConversion;
-import com.jitrace.app.web.console.insight.TraceNames;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.insight.DisplayNameLookup;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.faces.view.ViewScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -36,10 +36,10 @@ public class DeliveryReportsPage implements Serializable {
     private DeliverySettlementService deliverySettlementService;
 
     @Inject
-    private TraceNames names;
+    private DisplayNameLookup displayNameLookup;
 
     @Inject
-    private Shell shell;
+    private ConsolePageContext consolePageContext;
 
     private @Nullable List<DamagedOrMissingPieces> lines;
     private final Map<String, String> typed = new HashMap<>();
@@ -93,7 +93,7 @@ public class DeliveryReportsPage implements Serializable {
     }
 
     public String what(DamagedOrMissingPieces line) {
-        return shell.say(
+        return consolePageContext.say(
                 "delivery.pieces." + line.kind(),
                 row(line).stream().mapToInt(DamagedOrMissingPieces::count).sum());
     }
@@ -104,24 +104,24 @@ public class DeliveryReportsPage implements Serializable {
                         .toList())
                 .stretches();
         ItemSet.Stretch first = all.getFirst();
-        String product = names.productOf(first.ref());
+        String product = displayNameLookup.productOf(first.ref());
         return (product.isEmpty() ? "" : product + " · ") + first.ref() + " "
                 + ItemNumberConversion.of(first.span().first(), first.span().last()) + (all.size() > 1 ? " …" : "")
-                + (line.outermost().isEmpty() ? "" : " · " + shell.say("goods.named-unit", line.outermost()));
+                + (line.outermost().isEmpty() ? "" : " · " + consolePageContext.say("goods.named-unit", line.outermost()));
     }
 
     public String partner(DamagedOrMissingPieces line) {
-        return shell.say(line.byUs() ? "delivery.said-by" : "delivery.sent-by", names.party(line.partner()));
+        return consolePageContext.say(line.byUs() ? "delivery.said-by" : "delivery.sent-by", displayNameLookup.party(line.partner()));
     }
 
     /** Where the pieces are, worded for this side of the delivery. */
     public String state(DamagedOrMissingPieces line) {
         if (line.recording()) {
-            return shell.say("delivery.recording");
+            return consolePageContext.say("delivery.recording");
         } else if (line.askedBack() && line.state().isOpen() && line.state() != ReportedPieceState.GOING_BACK) {
-            return shell.say(side(line) + "ASKED_BACK");
+            return consolePageContext.say(side(line) + "ASKED_BACK");
         }
-        return shell.say(
+        return consolePageContext.say(
                 side(line) + line.state() + (line.state() == ReportedPieceState.AT_RECEIVER ? "." + line.kind() : ""));
     }
 
@@ -133,7 +133,7 @@ public class DeliveryReportsPage implements Serializable {
     public List<Choice> choices(DamagedOrMissingPieces line) {
         return line.decisions().stream()
                 .filter(decision -> decision != DeliveryDiscrepancyDecision.WRITE_OFF)
-                .map(decision -> new Choice(decision.name(), shell.say("delivery.do." + key(line, decision))))
+                .map(decision -> new Choice(decision.name(), consolePageContext.say("delivery.do." + key(line, decision))))
                 .toList();
     }
 
@@ -155,11 +155,11 @@ public class DeliveryReportsPage implements Serializable {
     }
 
     public @Nullable String writeOff(DamagedOrMissingPieces line) {
-        String word = shell.say("delivery.word." + line.kind());
+        String word = consolePageContext.say("delivery.word." + line.kind());
         String given = typed.getOrDefault(line.report(), "").trim();
         return given.toLowerCase(Locale.ROOT).equals(word.toLowerCase(Locale.ROOT))
                 ? settle(line, DeliveryDiscrepancyDecision.WRITE_OFF)
-                : shell.refuse(shell.say("delivery.not-confirmed", word));
+                : consolePageContext.refuse(consolePageContext.say("delivery.not-confirmed", word));
     }
 
     private @Nullable String settle(DamagedOrMissingPieces line, DeliveryDiscrepancyDecision decision) {
@@ -176,11 +176,11 @@ public class DeliveryReportsPage implements Serializable {
                 }
                 case DeliverySettlementService.NotSettled not -> {
                     lines = null;
-                    return shell.refuse(not.refusal().sentence(shell.text()));
+                    return consolePageContext.refuse(not.refusal().sentence(consolePageContext.text()));
                 }
             }
         }
-        return shell.go("incoming", "delivery.done." + done, items, names.party(line.partner()));
+        return consolePageContext.go("incoming", "delivery.done." + done, items, displayNameLookup.party(line.partner()));
     }
 
     /** The typed confirmations, by report. */

@@ -5,8 +5,8 @@ import com.jitrace.app.goods.delivery.DeliveryDiscrepancyDecision;
 import com.jitrace.app.goods.delivery.DeliverySettlementService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.web.console.insight.TraceNames;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.insight.DisplayNameLookup;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.Dependent;
@@ -22,14 +22,14 @@ class DeliveryTodoSource implements TodoSource {
     private static final String LIST = "/console/incoming.xhtml#reports";
 
     private final DeliverySettlementService deliverySettlementService;
-    private final TraceNames names;
-    private final Shell shell;
+    private final DisplayNameLookup displayNameLookup;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    DeliveryTodoSource(DeliverySettlementService deliverySettlementService, TraceNames names, Shell shell) {
+    DeliveryTodoSource(DeliverySettlementService deliverySettlementService, DisplayNameLookup displayNameLookup, ConsolePageContext consolePageContext) {
         this.deliverySettlementService = deliverySettlementService;
-        this.names = names;
-        this.shell = shell;
+        this.displayNameLookup = displayNameLookup;
+        this.consolePageContext = consolePageContext;
     }
 
     @Override
@@ -48,7 +48,7 @@ class DeliveryTodoSource implements TodoSource {
         return pieces.entrySet().stream()
                 .map(one -> {
                     String[] named = one.getKey().split(" ");
-                    return new Todo(shell.say(named[0], one.getValue(), names.party(named[1])), LIST, true);
+                    return new Todo(consolePageContext.say(named[0], one.getValue(), displayNameLookup.party(named[1])), LIST, true);
                 })
                 .toList();
     }

@@ -5,7 +5,7 @@ import com.jitrace.app.goods.despatch.DespatchAnnouncementService;
 import com.jitrace.app.goods.despatch.DespatchCountService;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.text.SpellingNormaliser;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -27,18 +27,18 @@ public class DespatchCorrectionBean {
     private final DespatchesPage page;
     private final DespatchAnnouncementService despatchAnnouncementService;
     private final DespatchCountService despatchCountService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     DespatchCorrectionBean(
             DespatchesPage page,
             DespatchAnnouncementService despatchAnnouncementService,
             DespatchCountService despatchCountService,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.page = page;
         this.despatchAnnouncementService = despatchAnnouncementService;
         this.despatchCountService = despatchCountService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
@@ -51,7 +51,7 @@ public class DespatchCorrectionBean {
 
     public @Nullable String save() {
         if (page.chosen().stream().noneMatch(Despatch::byUs)) {
-            return shell.refuse(shell.say("despatch.none"));
+            return consolePageContext.refuse(consolePageContext.say("despatch.none"));
         }
         Despatch despatch = page.chosen().getFirst();
         DespatchAdvice advice = new DespatchAdvice(
@@ -63,9 +63,9 @@ public class DespatchCorrectionBean {
                         .toList());
         return switch (despatchAnnouncementService.announce(despatch.receiver(), advice)) {
             case DespatchAnnouncementService.Announced announced ->
-                shell.go("despatches?id=" + announced.id(), "despatch.saved");
+                consolePageContext.go("despatches?id=" + announced.id(), "despatch.saved");
             case DespatchAnnouncementService.NotAnnounced not ->
-                shell.refuseAt("lines", not.refusals().getFirst().sentence(shell.text()));
+                consolePageContext.refuseAt("lines", not.refusals().getFirst().sentence(consolePageContext.text()));
         };
     }
 
@@ -80,8 +80,8 @@ public class DespatchCorrectionBean {
 
     public @Nullable String removeSurplus(String id) {
         return despatchCountService.removeSurplus(id)
-                ? shell.go("despatches?id=" + id, "despatch.saved")
-                : shell.refuse(shell.say("despatch.none"));
+                ? consolePageContext.go("despatches?id=" + id, "despatch.saved")
+                : consolePageContext.refuse(consolePageContext.say("despatch.none"));
     }
 
     public String getLines() {

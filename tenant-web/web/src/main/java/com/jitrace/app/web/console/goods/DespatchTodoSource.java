@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.despatch.DespatchQueries;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.Dependent;
@@ -15,12 +15,12 @@ class DespatchTodoSource implements TodoSource {
     private static final int SHOWN_MAX = 5;
 
     private final DespatchQueries despatchQueries;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    DespatchTodoSource(DespatchQueries despatchQueries, Shell shell) {
+    DespatchTodoSource(DespatchQueries despatchQueries, ConsolePageContext consolePageContext) {
         this.despatchQueries = despatchQueries;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @Override
@@ -31,7 +31,7 @@ class DespatchTodoSource implements TodoSource {
         return despatchQueries.list("", true, 0).stream()
                 .limit(SHOWN_MAX)
                 .map(one -> new Todo(
-                        shell.say("despatch.to-mend", one.name()), "/console/despatches.xhtml?id=" + one.id(), true))
+                        consolePageContext.say("despatch.to-mend", one.name()), "/console/despatches.xhtml?id=" + one.id(), true))
                 .toList();
     }
 }

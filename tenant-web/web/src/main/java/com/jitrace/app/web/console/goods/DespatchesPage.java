@@ -7,7 +7,7 @@ import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.RowSource;
 import com.jitrace.app.web.security.PageAccess;
 import jakarta.enterprise.context.RequestScoped;
@@ -28,7 +28,7 @@ public class DespatchesPage {
     private final GoodsNameQueries goodsNameQueries;
     private final CurrentUser user;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     DespatchesPage(
@@ -36,12 +36,12 @@ public class DespatchesPage {
             GoodsNameQueries goodsNameQueries,
             CurrentUser user,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.despatchQueries = despatchQueries;
         this.goodsNameQueries = goodsNameQueries;
         this.user = user;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public RowSource<Despatch> rows() {
@@ -58,32 +58,32 @@ public class DespatchesPage {
     }
 
     public String partner(Despatch despatch) {
-        return shell.say(
+        return consolePageContext.say(
                 despatch.byUs() ? "despatch.to" : "despatch.from",
-                goodsNameQueries.parties().getOrDefault(despatch.partner(), shell.say("despatch.a-partner")));
+                goodsNameQueries.parties().getOrDefault(despatch.partner(), consolePageContext.say("despatch.a-partner")));
     }
 
     public String orders(Despatch despatch) {
-        return despatch.orders().isEmpty() ? "" : shell.say("despatch.of-order", String.join(", ", despatch.orders()));
+        return despatch.orders().isEmpty() ? "" : consolePageContext.say("despatch.of-order", String.join(", ", despatch.orders()));
     }
 
     public String goods(Despatch despatch) {
         return despatch.shipped().stream()
                 .limit(RANGES_SHOWN_MAX)
-                .map(one -> shell.items(one.ref() + "/" + one.span().first()
+                .map(one -> consolePageContext.items(one.ref() + "/" + one.span().first()
                         + (one.count() == 1 ? "" : "-" + one.span().last())))
                 .collect(Collectors.joining("; ", "", despatch.shipped().size() > RANGES_SHOWN_MAX ? " …" : ""));
     }
 
     public String product(DespatchDifference difference) {
         return difference.gtin().isEmpty()
-                ? shell.say("despatch.unidentified")
+                ? consolePageContext.say("despatch.unidentified")
                 : (difference.product() + " " + difference.gtin()).strip();
     }
 
     public String lots(DespatchDifference difference) {
         return difference.kind() == DespatchDifference.DifferenceKind.WRONG_LOT
-                ? shell.say("despatch.lot-instead", difference.foundLot(), difference.expectedLot())
+                ? consolePageContext.say("despatch.lot-instead", difference.foundLot(), difference.expectedLot())
                 : difference.expectedLot() + difference.foundLot();
     }
 

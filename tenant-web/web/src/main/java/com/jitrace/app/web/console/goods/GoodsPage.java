@@ -2,16 +2,16 @@ package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.movement.command.MovementCommand;
-import com.jitrace.app.goods.movement.command.PackGoods;
-import com.jitrace.app.goods.movement.command.ReceiveGoods;
-import com.jitrace.app.goods.movement.command.ReleaseAndPackGoods;
-import com.jitrace.app.goods.movement.command.ReleaseGoods;
-import com.jitrace.app.goods.movement.command.ReleaseRange;
-import com.jitrace.app.goods.movement.command.ReturnGoods;
-import com.jitrace.app.goods.movement.command.SellGoods;
-import com.jitrace.app.goods.movement.command.ShipGoods;
-import com.jitrace.app.goods.movement.command.StepForPartner;
-import com.jitrace.app.goods.movement.command.UnpackGoods;
+import com.jitrace.app.goods.movement.command.PackGoodsCommand;
+import com.jitrace.app.goods.movement.command.ReceiveGoodsCommand;
+import com.jitrace.app.goods.movement.command.ReleaseAndPackCommand;
+import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
+import com.jitrace.app.goods.movement.command.ReleaseRangeCommand;
+import com.jitrace.app.goods.movement.command.ReturnGoodsCommand;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
+import com.jitrace.app.goods.movement.command.PartnerStepCommand;
+import com.jitrace.app.goods.movement.command.UnpackGoodsCommand;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.unit.Sscc;
@@ -19,7 +19,7 @@ import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.form.RangeForm;
 import com.jitrace.app.web.console.insight.GoodsList;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -51,27 +51,27 @@ public class GoodsPage {
     private final MovementSubmitter submitter;
     private final GoodsList list;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    GoodsPage(GoodsChoices choices, MovementSubmitter submitter, GoodsList list, PageAddress pageAddress, Shell shell) {
+    GoodsPage(GoodsChoices choices, MovementSubmitter submitter, GoodsList list, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.choices = choices;
         this.submitter = submitter;
         this.list = list;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
     void begin() {
         codes = pageAddress.text("scanned");
-        choices.lastPlace().ifPresent(last -> place.show(last, shell.text().language()));
+        choices.lastPlace().ifPresent(last -> place.show(last, consolePageContext.text().language()));
     }
 
     /** Records the chosen act for the chosen rows. */
     public @Nullable String recordRows() {
         rows = list.chosen();
-        return rows.isPresent() ? record() : shell.refuse(shell.say("rows.changed"));
+        return rows.isPresent() ? record() : consolePageContext.refuse(consolePageContext.say("rows.changed"));
     }
 
     /** Records the chosen act. Every button of the form comes here, because the Enter key presses the first one, even if it is hidden. */
@@ -79,17 +79,17 @@ public class GoodsPage {
         place.where().ifPresent(choices::keepPlace);
         return switch (pageAddress.text("act")) {
             case "release" -> release();
-            case "ship" -> ship(ShipGoods.PartialCase.ASK);
-            case "receive" -> submit("receive", where -> new ReceiveGoods(contents(), where));
+            case "ship" -> ship(ShipGoodsCommand.PartialCase.ASK);
+            case "receive" -> submit("receive", where -> new ReceiveGoodsCommand(contents(), where));
             case "sell" -> sell();
-            case "return" -> submit("return", where -> new ReturnGoods(contents(), where));
+            case "return" -> submit("return", where -> new ReturnGoodsCommand(contents(), where));
             case "partner-return" ->
-                submit("partner-return", where -> new StepForPartner(new ReceiveGoods(contents(), where)));
-            case "partner-transfer" -> ship(ShipGoods.PartialCase.ASK);
+                submit("partner-return", where -> new PartnerStepCommand(new ReceiveGoodsCommand(contents(), where)));
+            case "partner-transfer" -> ship(ShipGoodsCommand.PartialCase.ASK);
             case "partner-sale" -> reportSale();
             case "pack" -> submit("pack", this::packing);
             case "unpack" -> unpack();
-            default -> shell.refuse(shell.say("rows.no-act"));
+            default -> consolePageContext.refuse(consolePageContext.say("rows.no-act"));
         };
     }
 
@@ -101,42 +101,42 @@ public class GoodsPage {
 
             return submit(
                     "release",
-                    where -> new ReleaseGoods(contents(), named(pageAddress.text("release-lot")), days, where));
+                    where -> new ReleaseGoodsCommand(contents(), named(pageAddress.text("release-lot")), days, where));
         }
         if (contents() instanceof GoodsSelection.OfRanges(List<GoodsSelection.Range> ranges) && ranges.size() == 1) {
-            return submit("release", where -> new ReleaseRange(ranges.getFirst(), where));
+            return submit("release", where -> new ReleaseRangeCommand(ranges.getFirst(), where));
         }
-        return submit("release", where -> new ReleaseGoods(contents(), where));
+        return submit("release", where -> new ReleaseGoodsCommand(contents(), where));
     }
 
     /** Ships cases as a whole when only some of their items are named. */
     public @Nullable String shipWhole() {
-        return ship(ShipGoods.PartialCase.WHOLE);
+        return ship(ShipGoodsCommand.PartialCase.WHOLE);
     }
 
     /** Takes the named items out of their cases and ships them. */
     public @Nullable String shipPieces() {
-        return ship(ShipGoods.PartialCase.PIECES);
+        return ship(ShipGoodsCommand.PartialCase.PIECES);
     }
 
-    private @Nullable String ship(ShipGoods.PartialCase partialCase) {
+    private @Nullable String ship(ShipGoodsCommand.PartialCase partialCase) {
         return to.isEmpty()
-                ? shell.refuseAt("to", shell.say("goods.no-addressee"))
+                ? consolePageContext.refuseAt("to", consolePageContext.say("goods.no-addressee"))
                 : submit(isTransfer() ? "partner-transfer" : "ship", where -> shipment(where, partialCase));
     }
 
     /** The place of the person who records a transfer is not that of the goods. */
-    private MovementCommand shipment(Optional<PlaceInput> where, ShipGoods.PartialCase partialCase) {
+    private MovementCommand shipment(Optional<PlaceInput> where, ShipGoodsCommand.PartialCase partialCase) {
         boolean transfer = isTransfer();
-        ShipGoods shipment =
-                new ShipGoods(contents(), to, transfer ? Optional.empty() : where, partialCase).with(numbers.advice());
-        return transfer ? new StepForPartner(shipment) : shipment;
+        ShipGoodsCommand shipment =
+                new ShipGoodsCommand(contents(), to, transfer ? Optional.empty() : where, partialCase).with(numbers.advice());
+        return transfer ? new PartnerStepCommand(shipment) : shipment;
     }
 
     private @Nullable String sell() {
         return !place.unread() && place.where().isEmpty()
-                ? shell.refuseAt(pageAddress.text("place-field"), shell.say("goods.no-region"))
-                : submit("sell", where -> new SellGoods(contents(), where.orElseThrow()));
+                ? consolePageContext.refuseAt(pageAddress.text("place-field"), consolePageContext.say("goods.no-region"))
+                : submit("sell", where -> new SellGoodsCommand(contents(), where.orElseThrow()));
     }
 
     private boolean isTransfer() {
@@ -146,17 +146,17 @@ public class GoodsPage {
     /** It has a field of its own, because the other one is filled in with the brand's place. */
     private @Nullable String reportSale() {
         if (soldIn.where().isEmpty()) {
-            String near = soldIn.meant(shell.text().language());
-            return shell.refuseAt(
+            String near = soldIn.meant(consolePageContext.text().language());
+            return consolePageContext.refuseAt(
                     "sold-in",
                     near.isEmpty()
-                            ? shell.say("goods.no-region")
-                            : shell.say("goods.place-which", soldIn.typed(), near));
+                            ? consolePageContext.say("goods.no-region")
+                            : consolePageContext.say("goods.place-which", soldIn.typed(), near));
         }
         return submitter.submit(
                 "partner-sale",
                 soldIn,
-                where -> new StepForPartner(SellGoods.on(
+                where -> new PartnerStepCommand(SellGoodsCommand.on(
                         named(soldOn).map(LocalDate::parse), contents(), where.orElseThrow(), choices.now())));
     }
 
@@ -165,24 +165,24 @@ public class GoodsPage {
     }
 
     /** Packs the named goods into a new unit, or into the named one. */
-    private PackGoods packing(Optional<PlaceInput> where) {
-        return new PackGoods(contents(), named(unit), named(sscc), where);
+    private PackGoodsCommand packing(Optional<PlaceInput> where) {
+        return new PackGoodsCommand(contents(), named(unit), named(sscc), where);
     }
 
     /** Packs, but first releases the items that are not released yet. */
     public @Nullable String releaseAndPack() {
-        return submit("pack", where -> new ReleaseAndPackGoods(packing(where)));
+        return submit("pack", where -> new ReleaseAndPackCommand(packing(where)));
     }
 
     /** Fills in the next free SSCC; packs nothing. */
     public @Nullable String number() {
         Optional<Sscc> next = choices.nextSscc();
         sscc = next.map(Sscc::value).orElse(sscc);
-        return next.isPresent() ? null : shell.refuse(shell.say("goods.no-number"));
+        return next.isPresent() ? null : consolePageContext.refuse(consolePageContext.say("goods.no-number"));
     }
 
     private @Nullable String unpack() {
-        return submit("unpack", where -> new UnpackGoods(contents(), unit, where));
+        return submit("unpack", where -> new UnpackGoodsCommand(contents(), unit, where));
     }
 
     private @Nullable String submit(String act, Function<Optional<PlaceInput>, MovementCommand> command) {

@@ -2,12 +2,12 @@ package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.delivery.DeliveryComparison;
 import com.jitrace.app.goods.delivery.DeliveryReceiptService;
-import com.jitrace.app.goods.delivery.Discrepancy;
+import com.jitrace.app.goods.delivery.DeliveryDiscrepancy;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.LastPlaceService;
 import com.jitrace.app.web.console.form.ItemNumberConversion;
 import com.jitrace.app.web.console.form.PlaceForm;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class IncomingPage {
     private final DeliveryReceiptService deliveryReceiptService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     private MovementResultMessages movementResultMessages;
@@ -39,15 +39,15 @@ public class IncomingPage {
     private @Nullable DeliveryComparison comparison;
 
     @Inject
-    IncomingPage(DeliveryReceiptService deliveryReceiptService, Shell shell) {
+    IncomingPage(DeliveryReceiptService deliveryReceiptService, ConsolePageContext consolePageContext) {
         this.deliveryReceiptService = deliveryReceiptService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
     void begin() {
-        despatch = shell.parameter("despatch");
-        lastPlaceService.last().ifPresent(last -> place.show(last, shell.text().language()));
+        despatch = consolePageContext.parameter("despatch");
+        lastPlaceService.last().ifPresent(last -> place.show(last, consolePageContext.text().language()));
     }
 
     public record Row(String kind, String subject, int items) {}
@@ -58,7 +58,7 @@ public class IncomingPage {
                 .compare(typed(), lines(damaged), despatch)
                 .orElse(null);
         if (comparison == null) {
-            return shell.refuseAt("despatch", DeliveryReceiptService.UNKNOWN_DESPATCH.sentence(shell.text()));
+            return consolePageContext.refuseAt("despatch", DeliveryReceiptService.UNKNOWN_DESPATCH.sentence(consolePageContext.text()));
         }
         missing = comparison.differences().stream()
                 .filter(one -> one.kind() == DeliveryComparison.Kind.MISSING)
@@ -77,11 +77,11 @@ public class IncomingPage {
         DeliveryReceiptService.Receipt receipt = deliveryReceiptService.receive(count, place.where());
         if (receipt instanceof DeliveryReceiptService.Received received) {
             if (!despatch.isBlank()) {
-                return shell.go("despatches", "despatch.counted", received.items());
+                return consolePageContext.go("despatches", "despatch.counted", received.items());
             }
             return received.reported() == 0
-                    ? shell.go("incoming", "goods.recorded.receive", received.items())
-                    : shell.go("incoming", "delivery.received", received.items(), received.reported());
+                    ? consolePageContext.go("incoming", "goods.recorded.receive", received.items())
+                    : consolePageContext.go("incoming", "delivery.received", received.items(), received.reported());
         }
         return movementResultMessages.tell(
                 "incoming",
@@ -121,7 +121,7 @@ public class IncomingPage {
                 ? List.of()
                 : comparison.differences().stream()
                         .map(one -> new Row(
-                                shell.say("difference." + one.kind().name()), subject(one.subject()), one.items()))
+                                consolePageContext.say("difference." + one.kind().name()), subject(one.subject()), one.items()))
                         .toList();
     }
 
@@ -130,7 +130,7 @@ public class IncomingPage {
         return ItemNumberConversion.forPeople(subject);
     }
 
-    public List<Discrepancy> kept() {
+    public List<DeliveryDiscrepancy> kept() {
         return deliveryReceiptService.discrepancies();
     }
 

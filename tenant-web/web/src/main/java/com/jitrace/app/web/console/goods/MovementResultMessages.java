@@ -9,7 +9,7 @@ import com.jitrace.app.goods.outcome.RefusedRecordService;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.insight.DisplayTexts;
 import com.jitrace.app.web.console.layout.PageWarnings;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 public class MovementResultMessages {
     private static final int REFUSALS_SHOWN_MAX = 10;
 
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final DisplayTexts displayTexts;
     private final PageWarnings warnings;
 
     @Inject
-    MovementResultMessages(Shell shell, DisplayTexts displayTexts, PageWarnings warnings) {
+    MovementResultMessages(ConsolePageContext consolePageContext, DisplayTexts displayTexts, PageWarnings warnings) {
         this.warnings = warnings;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
         this.displayTexts = displayTexts;
     }
 
@@ -38,11 +38,11 @@ public class MovementResultMessages {
                 && !waiting.leftOut().isEmpty()) {
             String names = waiting.leftOut().stream()
                     .limit(REFUSALS_SHOWN_MAX)
-                    .map(goods -> shell.items(goods.toString()))
+                    .map(goods -> consolePageContext.items(goods.toString()))
                     .collect(Collectors.joining(", "));
             int items =
                     waiting.leftOut().stream().mapToInt(ItemRangeOrUnit::count).sum();
-            return shell.go(
+            return consolePageContext.go(
                     page,
                     "goods.recorded.in-part",
                     waiting.items(),
@@ -50,7 +50,7 @@ public class MovementResultMessages {
                     waiting.leftOut().size() > REFUSALS_SHOWN_MAX ? names + " …" : names);
         } else if (recorded instanceof RecordingResult.Waiting waiting) {
             warnOf(waiting.findings());
-            return shell.go(
+            return consolePageContext.go(
                     page,
                     "goods.recorded." + act,
                     waiting.items(),
@@ -59,51 +59,51 @@ public class MovementResultMessages {
         RecordingResult.NotRecorded not = (RecordingResult.NotRecorded) recorded;
         not.refusals().stream().limit(REFUSALS_SHOWN_MAX).forEach(this::show);
         int more = not.refusals().size() - REFUSALS_SHOWN_MAX;
-        return more > 0 ? shell.refuse(shell.say("goods.more-troubles", more)) : null;
+        return more > 0 ? consolePageContext.refuse(consolePageContext.say("goods.more-troubles", more)) : null;
     }
 
     private void show(MovementRefusal refusal) {
         if (refusal.region().isPresent()) {
-            shell.refuseAt(shell.parameter("place-field"), sentence(refusal));
+            consolePageContext.refuseAt(consolePageContext.parameter("place-field"), sentence(refusal));
         } else {
-            shell.refuse(sentence(refusal));
+            consolePageContext.refuse(sentence(refusal));
         }
     }
 
     private String sentence(MovementRefusal refusal) {
         return refusal.blocked()
                 .map(blocked -> sentence(refusal, blocked))
-                .orElseGet(() -> (refusal.subject().isEmpty() ? "" : shell.items(refusal.subject()) + ": ")
-                        + refusal.sentence(shell.text()));
+                .orElseGet(() -> (refusal.subject().isEmpty() ? "" : consolePageContext.items(refusal.subject()) + ": ")
+                        + refusal.sentence(consolePageContext.text()));
     }
 
     private String sentence(MovementRefusal refusal, BlockedGoods blocked) {
         String other = blocked.why().namesParty() ? displayTexts.party(blocked.other()) : blocked.other();
         return refusal.sentence(
-                shell.text(), name(blocked.goods()), blocked.goods().count(), other);
+                consolePageContext.text(), name(blocked.goods()), blocked.goods().count(), other);
     }
 
     /** Shows them on the next page. */
     public void warnOf(List<PackFinding> findings) {
         warnings.keep(findings.stream()
-                .map(finding -> finding.text().in(shell.text().language()))
+                .map(finding -> finding.text().in(consolePageContext.text().language()))
                 .toList());
     }
 
     /** The validators' finding about the goods, as a sentence. */
     String sentence(RefusedRecordService.Said said) {
-        return shell.say(
+        return consolePageContext.say(
                 said.some() ? "goods.said-some" : "goods.said",
                 name(said.goods()),
-                shell.say("goods.said." + said.finding().name()));
+                consolePageContext.say("goods.said." + said.finding().name()));
     }
 
     /** The goods in words, with items counted from 1. */
     private String name(ItemRangeOrUnit goods) {
         if (!goods.isItems()) {
-            return shell.say("goods.named-unit", goods.unit());
+            return consolePageContext.say("goods.named-unit", goods.unit());
         }
-        return shell.say(
+        return consolePageContext.say(
                 goods.count() == 1 ? "goods.named-item" : "goods.named-items",
                 goods.ref(),
                 String.valueOf(goods.first() + 1),
@@ -112,10 +112,10 @@ public class MovementResultMessages {
 
     /** Shows that the place is unknown, with similar ones. */
     public @Nullable String noPlace(PlaceForm place) {
-        String near = place.meant(shell.text().language());
+        String near = place.meant(consolePageContext.text().language());
         String typed = place.typed();
-        return shell.refuseAt(
-                shell.parameter("place-field"),
-                near.isEmpty() ? shell.say("goods.place-unknown", typed) : shell.say("goods.place-which", typed, near));
+        return consolePageContext.refuseAt(
+                consolePageContext.parameter("place-field"),
+                near.isEmpty() ? consolePageContext.say("goods.place-unknown", typed) : consolePageContext.say("goods.place-which", typed, near));
     }
 }

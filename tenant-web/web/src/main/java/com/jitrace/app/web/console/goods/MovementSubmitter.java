@@ -9,7 +9,7 @@ import com.jitrace.app.web.console.form.PackInputs;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.layout.HomePage;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -34,7 +34,7 @@ public class MovementSubmitter {
     private final MovementResultMessages movementResultMessages;
     private final HomePage home;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     MovementSubmitter(
@@ -42,12 +42,12 @@ public class MovementSubmitter {
             MovementResultMessages movementResultMessages,
             HomePage home,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.movementService = movementService;
         this.movementResultMessages = movementResultMessages;
         this.home = home;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @Nullable
@@ -67,7 +67,7 @@ public class MovementSubmitter {
                 && act.equals(step)
                 && (isOnly(MovementBlockReason.UNDER_WAY, recorded)
                         || isOnly(MovementBlockReason.NOT_SENT, recorded))) {
-            shell.refuse(shell.say("goods.dealer-steps"));
+            consolePageContext.refuse(consolePageContext.say("goods.dealer-steps"));
         }
         return next;
     }
@@ -77,7 +77,7 @@ public class MovementSubmitter {
      * rendered.
      */
     public boolean isOffered(String step) {
-        return offered.equals(step) || !shell.parameter("f:" + step).isEmpty();
+        return offered.equals(step) || !consolePageContext.parameter("f:" + step).isEmpty();
     }
 
     private static boolean isOnly(MovementBlockReason reason, RecordingResult recorded) {

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.recording.LastPlaceService;
 import com.jitrace.app.web.console.form.PlaceForm;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 
@@ -11,17 +11,17 @@ import jakarta.inject.Inject;
 public class PlaceField {
     private final LastPlaceService lastPlaceService;
     private final MovementResultMessages movementResultMessages;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    PlaceField(LastPlaceService lastPlaceService, MovementResultMessages movementResultMessages, Shell shell) {
+    PlaceField(LastPlaceService lastPlaceService, MovementResultMessages movementResultMessages, ConsolePageContext consolePageContext) {
         this.lastPlaceService = lastPlaceService;
         this.movementResultMessages = movementResultMessages;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public void prefill(PlaceForm place) {
-        lastPlaceService.last().ifPresent(last -> place.show(last, shell.text().language()));
+        lastPlaceService.last().ifPresent(last -> place.show(last, consolePageContext.text().language()));
     }
 
     /** Keeps the typed place for the next form; false, with the fault shown, when it is not understood. */

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.goods;
 import com.jitrace.app.goods.outcome.RecordedGoodsService;
 import com.jitrace.app.web.console.insight.DisplayTexts;
 import com.jitrace.app.web.console.layout.HomePage;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.SubmissionList;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -22,7 +22,7 @@ public class RecordedGoodsWording {
     private final SubmissionList submissionList;
     private final HomePage home;
     private final DisplayTexts displayTexts;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable Map<Long, RecordedGoodsService.About> all;
     private Map<String, String> products = Map.of();
 
@@ -32,12 +32,12 @@ public class RecordedGoodsWording {
             SubmissionList submissionList,
             HomePage home,
             DisplayTexts displayTexts,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.recordedGoodsService = recordedGoodsService;
         this.submissionList = submissionList;
         this.home = home;
         this.displayTexts = displayTexts;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** Like "Brut · 7F3KQ · 600 items · Case or pallet 0950…", or "". */
@@ -62,15 +62,15 @@ public class RecordedGoodsWording {
                 parts.add(displayTexts.some(names));
             }
             parts.add(displayTexts.some(about.batches()));
-            parts.add(shell.say("insight.items", about.items()));
+            parts.add(consolePageContext.say("insight.items", about.items()));
         }
         if (about != null && about.units() > 0) {
-            String named = shell.say(
+            String named = consolePageContext.say(
                     "goods.named-unit",
                     displayTexts.some(
                             about.labels().stream().map(displayTexts::unit).toList()));
             int more = about.units() - about.labels().size();
-            parts.add(more > 0 ? shell.say("insight.and-more", named, more) : named);
+            parts.add(more > 0 ? consolePageContext.say("insight.and-more", named, more) : named);
         }
         return String.join(" · ", parts);
     }

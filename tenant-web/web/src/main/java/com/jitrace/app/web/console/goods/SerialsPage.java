@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.text.NumberParser;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -34,7 +34,7 @@ public class SerialsPage {
     private final SerialPermitService serialPermitService;
     private final CurrentUser user;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     SerialsPage(
@@ -42,12 +42,12 @@ public class SerialsPage {
             SerialPermitService serialPermitService,
             CurrentUser user,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.serialAdoptionQueries = serialAdoptionQueries;
         this.serialPermitService = serialPermitService;
         this.user = user;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public boolean isAdmin() {
@@ -80,15 +80,15 @@ public class SerialsPage {
     public @Nullable String permit() {
         Optional<Integer> limit = NumberParser.count(partnerSerials.isBlank() ? "0" : partnerSerials);
         if (limit.isEmpty()) {
-            return shell.refuseAt("limit", shell.say("serials.limit-form"));
+            return consolePageContext.refuseAt("limit", consolePageContext.say("serials.limit-form"));
         }
         return serialPermitService.permit(gtin, random, limit.get())
-                ? shell.go("serials", "serials.permitted")
-                : shell.refuseAt("permitted", shell.say("order.unknown-product"));
+                ? consolePageContext.go("serials", "serials.permitted")
+                : consolePageContext.refuseAt("permitted", consolePageContext.say("order.unknown-product"));
     }
 
     public String withdraw(String product) {
-        return shell.go(
+        return consolePageContext.go(
                 "serials", serialPermitService.withdraw(product) ? "serials.withdrawn" : "order.unknown-product");
     }
 

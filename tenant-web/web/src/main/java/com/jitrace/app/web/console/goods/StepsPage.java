@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.goods;
 import com.jitrace.app.extension.PackField;
 import com.jitrace.app.extension.PackStepService;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.RecordStep;
+import com.jitrace.app.goods.movement.command.RecordStepCommand;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.form.PackInputs;
@@ -99,7 +99,7 @@ public class StepsPage {
         return movementResultMessages.tell(
                 "steps?step=" + pageAddress.encoded(step),
                 ACT,
-                movementService.record(new RecordStep(goods, step, place.where()), PackInputs.sent(ACT)));
+                movementService.record(new RecordStepCommand(goods, step, place.where()), PackInputs.sent(ACT)));
     }
 
     public PlaceForm getPlace() {

@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.approval.SoleApprovalService;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -25,7 +25,7 @@ public class FirstLabelsBean {
     private final GuidePage page;
     private final SaveResultMessages saveResultMessages;
     private final MovementResultMessages movementResultMessages;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     FirstLabelsBean(
@@ -33,12 +33,12 @@ public class FirstLabelsBean {
             GuidePage page,
             SaveResultMessages saveResultMessages,
             MovementResultMessages movementResultMessages,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.firstLabelService = firstLabelService;
         this.page = page;
         this.saveResultMessages = saveResultMessages;
         this.movementResultMessages = movementResultMessages;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public int most() {
@@ -62,7 +62,7 @@ public class FirstLabelsBean {
         Optional<RecordingResult> recorded = firstLabelService.release();
         return recorded.isPresent()
                 ? movementResultMessages.tell("start", "release", recorded.get())
-                : shell.go("start", "print.asked");
+                : consolePageContext.go("start", "print.asked");
     }
 
     public String getCount() {

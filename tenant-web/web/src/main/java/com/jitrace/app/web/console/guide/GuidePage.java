@@ -4,8 +4,8 @@ import com.jitrace.app.goods.firstlabel.FirstLabelPreviewService;
 import com.jitrace.app.goods.firstlabel.FirstLabelProgressService;
 import com.jitrace.app.goods.firstlabel.FirstLabelStatus;
 import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
-import com.jitrace.app.web.console.label.SvgAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.label.SvgDataUrl;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -21,18 +21,18 @@ public class GuidePage {
     private final FirstLabelProgressService firstLabelProgressService;
     private final FirstLabelPreviewService firstLabelPreviewService;
     private final GoodsOverviewQueries goodsOverviewQueries;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     GuidePage(
             FirstLabelProgressService firstLabelProgressService,
             FirstLabelPreviewService firstLabelPreviewService,
             GoodsOverviewQueries goodsOverviewQueries,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.firstLabelProgressService = firstLabelProgressService;
         this.firstLabelPreviewService = firstLabelPreviewService;
         this.goodsOverviewQueries = goodsOverviewQueries;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public FirstLabelStatus now() {
@@ -53,7 +53,7 @@ public class GuidePage {
 
     /** What to do about a record that was refused or waits for a signature, or "". */
     public String advice() {
-        return now().lastRecord().map(row -> row.advice(shell.text())).orElse("");
+        return now().lastRecord().map(row -> row.advice(consolePageContext.text())).orElse("");
     }
 
     /** One or none. */
@@ -65,7 +65,7 @@ public class GuidePage {
     }
 
     public String picture(FirstLabelPreviewService.ShownLabel label) {
-        return SvgAddress.of(label.svg());
+        return SvgDataUrl.of(label.svg());
     }
 
     public boolean isScanned() {

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.industry;
 
 import com.jitrace.app.extension.PackSettingsService;
-import com.jitrace.app.insight.industry.PackReport;
+import com.jitrace.app.insight.industry.IndustryPackReport;
 import com.jitrace.app.insight.industry.PackReportService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -23,15 +23,15 @@ public class PackReportBean {
 
     private final PackSettingsService packSettingsService;
     private final PackReportService packReportService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final Clock clock;
 
     @Inject
     PackReportBean(
-            PackSettingsService packSettingsService, PackReportService packReportService, Shell shell, Clock clock) {
+            PackSettingsService packSettingsService, PackReportService packReportService, ConsolePageContext consolePageContext, Clock clock) {
         this.packSettingsService = packSettingsService;
         this.packReportService = packReportService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
         this.clock = clock;
     }
 
@@ -42,24 +42,24 @@ public class PackReportBean {
         to = today.toString();
     }
 
-    public List<PackReport> reports(String pack) {
-        return PackReport.all(packSettingsService.own()).stream()
+    public List<IndustryPackReport> reports(String pack) {
+        return IndustryPackReport.all(packSettingsService.own()).stream()
                 .filter(report -> report.pack().id().equals(pack))
                 .toList();
     }
 
     public String title() {
-        return PackReport.find(packSettingsService.own(), shell.parameter("id"))
-                .map(report -> report.title(shell.text().language()))
-                .orElseGet(() -> shell.say("packs.reports"));
+        return IndustryPackReport.find(packSettingsService.own(), consolePageContext.parameter("id"))
+                .map(report -> report.title(consolePageContext.text().language()))
+                .orElseGet(() -> consolePageContext.say("packs.reports"));
     }
 
     public @Nullable String order() {
         return switch (packReportService.order(
-                shell.parameter("id"), from, to, shell.text().language())) {
-            case PackReportService.Started started -> shell.go("jobs", "packs.report-started");
+                consolePageContext.parameter("id"), from, to, consolePageContext.text().language())) {
+            case PackReportService.Started started -> consolePageContext.go("jobs", "packs.report-started");
             case PackReportService.NotStarted not ->
-                shell.refuseAt(not.fault().field(), not.fault().in(shell.text()));
+                consolePageContext.refuseAt(not.fault().field(), not.fault().in(consolePageContext.text()));
         };
     }
 

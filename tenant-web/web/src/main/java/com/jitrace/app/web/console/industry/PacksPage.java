@@ -11,7 +11,7 @@ import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.web.console.form.PackInputs;
 import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.spi.BusinessStep;
 import com.jitrace.spi.ProductAttribute;
 import jakarta.enterprise.context.RequestScoped;
@@ -34,7 +34,7 @@ public class PacksPage {
     private final PackLabelStore packLabelStore;
     private final SaveResultMessages saveResultMessages;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     PacksPage(
@@ -42,12 +42,12 @@ public class PacksPage {
             PackLabelStore packLabelStore,
             SaveResultMessages saveResultMessages,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.packSettingsService = packSettingsService;
         this.packLabelStore = packLabelStore;
         this.saveResultMessages = saveResultMessages;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** Those that are on come first. */
@@ -68,7 +68,7 @@ public class PacksPage {
     }
 
     public String name(String pack) {
-        return packLabelStore.ofPack(pack).in(shell.text().language());
+        return packLabelStore.ofPack(pack).in(consolePageContext.text().language());
     }
 
     private List<LabelledValue> adds(PackDescription pack) {
@@ -89,8 +89,8 @@ public class PacksPage {
 
     private LabelledValue listed(PackDescription pack, String kind, Stream<String> keys) {
         return new LabelledValue(
-                shell.say(kind),
-                keys.map(key -> pack.text(key).in(shell.text().language())).collect(Collectors.joining(" · ")));
+                consolePageContext.say(kind),
+                keys.map(key -> pack.text(key).in(consolePageContext.text().language())).collect(Collectors.joining(" · ")));
     }
 
     /** Of the pack that the address names. */
@@ -108,8 +108,8 @@ public class PacksPage {
     /** A pack that lacks a required setting opens its form. */
     public @Nullable String switchOn(String pack) {
         return packSettingsService.choose(packSettingsService.choice(pack).switched(true)) instanceof SaveResult.Stored
-                ? shell.go("packs", "packs.switched-on")
-                : shell.go("packs?open=settings&id=" + pageAddress.encoded(pack), "packs.needs-settings");
+                ? consolePageContext.go("packs", "packs.switched-on")
+                : consolePageContext.go("packs?open=settings&id=" + pageAddress.encoded(pack), "packs.needs-settings");
     }
 
     public @Nullable String switchOff(String pack) {

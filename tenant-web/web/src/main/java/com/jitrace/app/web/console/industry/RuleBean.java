@@ -7,7 +7,7 @@ import com.jitrace.app.extension.editing.RuleWording;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.spi.Finding;
 import com.jitrace.spi.packfile.Condition;
 import com.jitrace.spi.packfile.Fact;
@@ -50,7 +50,7 @@ public class RuleBean {
     private final RuleSetDraftService drafts;
     private final SaveResultMessages saveResultMessages;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable List<FactGroup> groups;
 
     @Inject
@@ -59,12 +59,12 @@ public class RuleBean {
             RuleSetDraftService drafts,
             SaveResultMessages saveResultMessages,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.page = page;
         this.drafts = drafts;
         this.saveResultMessages = saveResultMessages;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     private boolean isSent() {
@@ -120,7 +120,7 @@ public class RuleBean {
     }
 
     private String group(Fact fact) {
-        return shell.say("own-rules.group." + fact.scope(), page.wording().point(fact.step()));
+        return consolePageContext.say("own-rules.group." + fact.scope(), page.wording().point(fact.step()));
     }
 
     private FactOption option(Fact fact) {

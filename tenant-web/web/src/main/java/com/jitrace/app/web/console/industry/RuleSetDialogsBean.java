@@ -9,7 +9,7 @@ import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.input.UploadedFormFile;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.spi.Act;
 import com.jitrace.spi.Unit;
 import com.jitrace.spi.packfile.Fact;
@@ -48,7 +48,7 @@ public class RuleSetDialogsBean {
     private final RuleSetDraftService drafts;
     private final SaveResultMessages saveResultMessages;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable UploadedFormFile file;
     private @Nullable Map<String, List<String>> stored;
 
@@ -58,12 +58,12 @@ public class RuleSetDialogsBean {
             RuleSetDraftService drafts,
             SaveResultMessages saveResultMessages,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.page = page;
         this.drafts = drafts;
         this.saveResultMessages = saveResultMessages;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public String value(String name) {
@@ -154,13 +154,13 @@ public class RuleSetDialogsBean {
     public List<Option> owners() {
         return Stream.concat(
                         Stream.of("PRODUCT", "LOT")
-                                .map(target -> new Option(target, shell.say("fields.target." + target))),
+                                .map(target -> new Option(target, consolePageContext.say("fields.target." + target))),
                         Stream.concat(
                                         page.steps().stream().map(StepDefinition::id),
                                         Stream.of(Act.values()).map(Act::id))
                                 .map(step -> new Option(
                                         step,
-                                        shell.say(
+                                        consolePageContext.say(
                                                 "own-rules.of-step",
                                                 page.wording().point(step)))))
                 .filter(option -> pageAddress.text("id").isEmpty() || has("owner", option.value()))
@@ -252,7 +252,7 @@ public class RuleSetDialogsBean {
 
     public @Nullable String importFile() throws IOException {
         if (file == null) {
-            return shell.refuse(shell.say("own-rules.choose-file"));
+            return consolePageContext.refuse(consolePageContext.say("own-rules.choose-file"));
         }
         try (InputStream content = file.getInputStream()) {
             return saveResultMessages.tell(

@@ -8,7 +8,7 @@ import com.jitrace.app.extension.editing.RuleSetService;
 import com.jitrace.app.extension.editing.RuleWording;
 import com.jitrace.app.extension.ruleset.RuleDryRunResult;
 import com.jitrace.app.web.console.form.SaveResultMessages;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.spi.Unit;
 import com.jitrace.spi.packfile.FieldDefinition;
 import com.jitrace.spi.packfile.LocalizedText;
@@ -51,7 +51,7 @@ public class RulesPage {
     private final RuleSetDraftService drafts;
     private final RuleSetPublicationService publication;
     private final SaveResultMessages saveResultMessages;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private RuleSetService.@Nullable Overview overview;
     private @Nullable RuleWording wording;
 
@@ -61,12 +61,12 @@ public class RulesPage {
             RuleSetDraftService drafts,
             RuleSetPublicationService publication,
             SaveResultMessages saveResultMessages,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.ruleSets = ruleSets;
         this.drafts = drafts;
         this.publication = publication;
         this.saveResultMessages = saveResultMessages;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public RuleSetService.Overview overview() {
@@ -83,7 +83,7 @@ public class RulesPage {
 
     public RuleWording wording() {
         if (wording == null) {
-            wording = new RuleWording(file(), shell.text());
+            wording = new RuleWording(file(), consolePageContext.text());
         }
         return wording;
     }
@@ -96,8 +96,8 @@ public class RulesPage {
     public String state() {
         return overview().versions().stream()
                 .findFirst()
-                .map(newest -> shell.say("own-rules.newest." + newest.state(), String.valueOf(newest.number())))
-                .orElseGet(() -> shell.say("own-rules.none-published"));
+                .map(newest -> consolePageContext.say("own-rules.newest." + newest.state(), String.valueOf(newest.number())))
+                .orElseGet(() -> consolePageContext.say("own-rules.none-published"));
     }
 
     /** What the dry run has covered; "" before it. */
@@ -105,12 +105,12 @@ public class RulesPage {
         return overview()
                 .dryRun()
                 .map(result ->
-                        shell.say(result.complete() ? "own-rules.tried" : "own-rules.tried-partly", result.steps()))
+                        consolePageContext.say(result.complete() ? "own-rules.tried" : "own-rules.tried-partly", result.steps()))
                 .orElse("");
     }
 
     public String say(LocalizedText text) {
-        return text.in(shell.locale());
+        return text.in(consolePageContext.locale());
     }
 
     public List<RuleRow> rules() {
@@ -133,11 +133,11 @@ public class RulesPage {
     public List<String> examples(RuleRow rule) {
         return Stream.ofNullable(rule.result())
                 .flatMap(result -> result.examples().stream())
-                .map(example -> shell.say(
+                .map(example -> consolePageContext.say(
                         "own-rules.example",
-                        shell.items(example.goods()),
+                        consolePageContext.items(example.goods()),
                         example.step().isEmpty()
-                                ? shell.say("own-rules.in-stock")
+                                ? consolePageContext.say("own-rules.in-stock")
                                 : wording().point(example.step())))
                 .toList();
     }
@@ -164,14 +164,14 @@ public class RulesPage {
 
     private FieldRow row(FieldDefinition field, String step) {
         String details = Stream.of(
-                        shell.say("fields.type." + field.factType()),
+                        consolePageContext.say("fields.type." + field.factType()),
                         field.unit().map(Unit::symbol).orElse(""),
                         field.min().equals(Operand.NONE)
                                 ? ""
-                                : shell.say("own-rules.at-least", wording().limit(field.min())),
+                                : consolePageContext.say("own-rules.at-least", wording().limit(field.min())),
                         field.max().equals(Operand.NONE)
                                 ? ""
-                                : shell.say("own-rules.at-most", wording().limit(field.max())))
+                                : consolePageContext.say("own-rules.at-most", wording().limit(field.max())))
                 .filter(words -> !words.isEmpty())
                 .collect(Collectors.joining(" · "));
         return new FieldRow(
@@ -179,7 +179,7 @@ public class RulesPage {
                 step,
                 say(field.label()),
                 step.isEmpty()
-                        ? shell.say("fields.target." + field.target())
+                        ? consolePageContext.say("fields.target." + field.target())
                         : wording().point(step),
                 details,
                 file().page().contains(CustomFieldInput.fact(field.target(), step, field.id())));
@@ -190,7 +190,7 @@ public class RulesPage {
         Optional<String> json =
                 number.matches("[0-9]{1,9}") ? ruleSets.export(Integer.parseInt(number)) : Optional.empty();
         if (json.isEmpty()) {
-            return shell.refuse(shell.say("own-rules.no-draft"));
+            return consolePageContext.refuse(consolePageContext.say("own-rules.no-draft"));
         }
         FacesContext faces = FacesContext.getCurrentInstance();
         ExternalContext response = faces.getExternalContext();
@@ -219,11 +219,11 @@ public class RulesPage {
     public @Nullable String draft(String action) {
         return switch (action) {
             case "try" ->
-                shell.go(PAGE, publication.startDryRun().isPresent() ? "own-rules.trying" : "own-rules.no-draft");
+                consolePageContext.go(PAGE, publication.startDryRun().isPresent() ? "own-rules.trying" : "own-rules.no-draft");
             case "publish" -> saveResultMessages.tell(PAGE, "own-rules.published", publication.publish());
             case "discard" -> {
                 drafts.discard();
-                yield shell.go(PAGE, "own-rules.discarded");
+                yield consolePageContext.go(PAGE, "own-rules.discarded");
             }
             default -> null;
         };

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.catalogue.ProductPackFields;
 import com.jitrace.app.goods.context.ElectronicLabelAddress;
 import com.jitrace.app.goods.context.ElectronicLabelFinder;
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -19,18 +19,18 @@ public class StoredPackValues {
     private final ElectronicLabelFinder electronicLabelFinder;
     private final ProductPackFields productPackFields;
     private final CurrentUser user;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     StoredPackValues(
             ElectronicLabelFinder electronicLabelFinder,
             ProductPackFields productPackFields,
             CurrentUser user,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.electronicLabelFinder = electronicLabelFinder;
         this.productPackFields = productPackFields;
         this.user = user;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** The product's electronic labels, newest first. */
@@ -44,8 +44,8 @@ public class StoredPackValues {
     }
 
     public String inOneLine(Map<String, String> values) {
-        return productPackFields.labelled(values, shell.text().language()).stream()
-                .map(one -> shell.say("packs.labelled", one.label(), one.value()))
+        return productPackFields.labelled(values, consolePageContext.text().language()).stream()
+                .map(one -> consolePageContext.say("packs.labelled", one.label(), one.value()))
                 .collect(Collectors.joining(" · "));
     }
 }

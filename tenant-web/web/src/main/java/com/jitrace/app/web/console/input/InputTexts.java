@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.input;
 
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.faces.application.FacesMessage;
 import jakarta.faces.component.UIInput;
@@ -12,7 +12,7 @@ final class InputTexts {
     private InputTexts() {}
 
     static Texts current() {
-        return CDI.current().select(Shell.class).get().text();
+        return CDI.current().select(ConsolePageContext.class).get().text();
     }
 
     static void refuse(FacesContext context, UIInput field, String key, Object... values) {

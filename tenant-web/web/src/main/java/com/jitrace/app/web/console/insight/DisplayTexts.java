@@ -4,7 +4,7 @@ import com.jitrace.app.geo.Regions;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.GoodsSumKey;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -32,20 +32,20 @@ public class DisplayTexts {
 
     private final GoodsNameQueries goodsNameQueries;
     private final Clock clock;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    DisplayTexts(GoodsNameQueries goodsNameQueries, Clock clock, Shell shell) {
+    DisplayTexts(GoodsNameQueries goodsNameQueries, Clock clock, ConsolePageContext consolePageContext) {
         this.goodsNameQueries = goodsNameQueries;
         this.clock = clock;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** Items that are not released have no holder on the chain; they are with their brand. */
     public String party(String id) {
         return id.isEmpty()
-                ? shell.organisation()
-                : goodsNameQueries.party(id).orElseGet(() -> shell.say("insight.other-partner"));
+                ? consolePageContext.organisation()
+                : goodsNameQueries.party(id).orElseGet(() -> consolePageContext.say("insight.other-partner"));
     }
 
     /** The names of these batches' products, by the batch. */
@@ -57,7 +57,7 @@ public class DisplayTexts {
 
     /** "" for "". */
     public String region(String code) {
-        return Regions.name(code, shell.text().language());
+        return Regions.name(code, consolePageContext.text().language());
     }
 
     /** "12 minutes ago", "2 days ago", then the date. */
@@ -66,17 +66,17 @@ public class DisplayTexts {
         if (passed > RECENT.toMillis()) {
             return day(millis);
         }
-        return Duration.ofMillis(passed).toMinutes() < 1 ? shell.say("time.now") : shell.say("time.ago", span(passed));
+        return Duration.ofMillis(passed).toMinutes() < 1 ? consolePageContext.say("time.now") : consolePageContext.say("time.ago", span(passed));
     }
 
     public String span(long millis) {
         Duration span = Duration.ofMillis(millis);
         if (span.toDays() > 0) {
-            return shell.say("time.days", span.toDays());
+            return consolePageContext.say("time.days", span.toDays());
         }
         return span.toHours() > 0
-                ? shell.say("time.hours", span.toHours())
-                : shell.say("time.minutes", Math.max(1, span.toMinutes()));
+                ? consolePageContext.say("time.hours", span.toHours())
+                : consolePageContext.say("time.minutes", Math.max(1, span.toMinutes()));
     }
 
     public String day(long millis) {
@@ -85,26 +85,26 @@ public class DisplayTexts {
 
     /** In the organisation's time zone. */
     public LocalDate localDay(long millis) {
-        return LocalDate.ofInstant(Instant.ofEpochMilli(millis), shell.zone());
+        return LocalDate.ofInstant(Instant.ofEpochMilli(millis), consolePageContext.zone());
     }
 
     public String date(LocalDate date) {
         return DateTimeFormatter.ofLocalizedDate(FormatStyle.MEDIUM)
-                .withLocale(shell.locale())
+                .withLocale(consolePageContext.locale())
                 .format(date);
     }
 
     /** What an authorisation allows, as a sentence. */
     public String allowed(CertifiedAuthorisation given, List<String> products) {
-        return shell.say(
+        return consolePageContext.say(
                 "partners.sentence",
                 given.acts().stream()
-                        .map(act -> shell.say("may." + act))
-                        .collect(Collectors.joining(shell.say("insight.comma"))),
-                given.products().contains("*") ? shell.say("partners.all-products") : String.join("; ", products),
+                        .map(act -> consolePageContext.say("may." + act))
+                        .collect(Collectors.joining(consolePageContext.say("insight.comma"))),
+                given.products().contains("*") ? consolePageContext.say("partners.all-products") : String.join("; ", products),
                 given.regions().contains("*")
-                        ? shell.say("partners.everywhere")
-                        : shell.say(
+                        ? consolePageContext.say("partners.everywhere")
+                        : consolePageContext.say(
                                 "partners.in",
                                 given.regions().stream().map(this::region).collect(Collectors.joining("; "))),
                 day(given.from()),
@@ -115,7 +115,7 @@ public class DisplayTexts {
     public String some(List<String> all) {
         String first = all.stream().limit(NAMES_SHOWN_MAX).collect(Collectors.joining("; "));
         return all.size() > NAMES_SHOWN_MAX
-                ? shell.say("insight.and-more", first, all.size() - NAMES_SHOWN_MAX)
+                ? consolePageContext.say("insight.and-more", first, all.size() - NAMES_SHOWN_MAX)
                 : first;
     }
 
@@ -131,7 +131,7 @@ public class DisplayTexts {
     /** A case or pallet by the number on its label. One without a label gets a short name, to tell it from others. */
     public String unit(String ssccOrId) {
         return ssccOrId.length() > SSCC_DIGITS
-                ? shell.say(
+                ? consolePageContext.say(
                         "units.unlabelled",
                         ssccOrId.substring(0, UNIT_NAME_CHARACTERS).toUpperCase(Locale.ROOT))
                 : ssccOrId;

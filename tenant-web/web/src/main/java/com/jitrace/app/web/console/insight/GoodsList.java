@@ -7,7 +7,7 @@ import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -31,7 +31,7 @@ public class GoodsList {
     private final GoodsListQueries goodsListQueries;
     private final GoodsNameQueries goodsNameQueries;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final GoodsListWording goodsListWording;
     private final Map<String, List<GoodsListWording.GoodsLine>> pages = new HashMap<>();
     private @Nullable List<FilterOption> countries;
@@ -43,12 +43,12 @@ public class GoodsList {
             GoodsListQueries goodsListQueries,
             GoodsNameQueries goodsNameQueries,
             PageAddress pageAddress,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             GoodsListWording goodsListWording) {
         this.goodsListQueries = goodsListQueries;
         this.goodsNameQueries = goodsNameQueries;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
         this.goodsListWording = goodsListWording;
     }
 
@@ -111,7 +111,7 @@ public class GoodsList {
         return Arrays.stream(GoodsFilter.Stage.values())
                 .skip(1)
                 .map(stage -> stage.name().toLowerCase(Locale.ROOT))
-                .map(stage -> new FilterOption(stage, shell.say("stage." + stage)))
+                .map(stage -> new FilterOption(stage, consolePageContext.say("stage." + stage)))
                 .toList();
     }
 
@@ -119,7 +119,7 @@ public class GoodsList {
         if (holders == null) {
             List<String> own = goodsNameQueries.ownParties();
             holders = Stream.concat(
-                            Stream.of(new FilterOption(GoodsFilter.SELF, shell.say("insight.you"))),
+                            Stream.of(new FilterOption(GoodsFilter.SELF, consolePageContext.say("insight.you"))),
                             goodsNameQueries.parties().entrySet().stream()
                                     .filter(one -> !own.contains(one.getKey()))
                                     .map(one -> new FilterOption(one.getKey(), one.getValue())))
@@ -136,13 +136,13 @@ public class GoodsList {
                             .filter(code -> !code.isEmpty())
                             .distinct()
                             .map(code -> new FilterOption(
-                                    code, Regions.name(code, shell.text().language()))));
+                                    code, Regions.name(code, consolePageContext.text().language()))));
         }
         return countries;
     }
 
     private List<FilterOption> sorted(Stream<FilterOption> options) {
-        return options.sorted(Comparator.comparing(FilterOption::label, Collator.getInstance(shell.locale())))
+        return options.sorted(Comparator.comparing(FilterOption::label, Collator.getInstance(consolePageContext.locale())))
                 .toList();
     }
 }

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.supply.decision.GateVerdictKind;
 import com.jitrace.app.supply.receiving.GateFeedbackService;
 import com.jitrace.app.web.console.layout.Navigation;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.Dependent;
@@ -26,7 +26,7 @@ class GoodsTodoSource implements TodoSource {
     private final CustomersPage customers;
     private final Navigation navigation;
     private final Clock clock;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     GoodsTodoSource(
@@ -34,12 +34,12 @@ class GoodsTodoSource implements TodoSource {
             CustomersPage customers,
             Navigation navigation,
             Clock clock,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.goodsListQueries = goodsListQueries;
         this.customers = customers;
         this.navigation = navigation;
         this.clock = clock;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @Override
@@ -70,7 +70,7 @@ class GoodsTodoSource implements TodoSource {
 
     private void add(List<Todo> all, String key, long items, String link) {
         if (items > 0) {
-            all.add(new Todo(shell.say(key, items), link));
+            all.add(new Todo(consolePageContext.say(key, items), link));
         }
     }
 }

@@ -5,7 +5,7 @@ import com.jitrace.app.goods.code.HiddenCodeSearchService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -19,14 +19,14 @@ public class HiddenCodeSearchBean {
     private final HiddenCodeSearchService searches;
     private final CurrentUser user;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    HiddenCodeSearchBean(HiddenCodeSearchService searches, CurrentUser user, PageAddress pageAddress, Shell shell) {
+    HiddenCodeSearchBean(HiddenCodeSearchService searches, CurrentUser user, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.searches = searches;
         this.user = user;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public boolean isOffered() {
@@ -36,7 +36,7 @@ public class HiddenCodeSearchBean {
 
     public @Nullable String start() {
         return searches.start(pageAddress.text("q")).isPresent()
-                ? shell.go("jobs", "search.hidden.started")
-                : shell.refuse(shell.say("m.refused.MISTYPED"));
+                ? consolePageContext.go("jobs", "search.hidden.started")
+                : consolePageContext.refuse(consolePageContext.say("m.refused.MISTYPED"));
     }
 }

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.insight;
 import com.jitrace.app.insight.monthly.MonthlyReport;
 import com.jitrace.app.insight.monthly.MonthlyReportService;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -17,19 +17,19 @@ import org.jspecify.annotations.Nullable;
 public class MonthlyPage {
     private @Nullable MonthlyReport report;
     private final MonthlyReportService monthlyReportService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final PageAddress pageAddress;
 
     @Inject
-    MonthlyPage(MonthlyReportService monthlyReportService, Shell shell, PageAddress pageAddress) {
+    MonthlyPage(MonthlyReportService monthlyReportService, ConsolePageContext consolePageContext, PageAddress pageAddress) {
         this.pageAddress = pageAddress;
         this.monthlyReportService = monthlyReportService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public MonthlyReport report() {
         if (report == null) {
-            report = monthlyReportService.read(pageAddress.text("of"), shell.text());
+            report = monthlyReportService.read(pageAddress.text("of"), consolePageContext.text());
         }
         return report;
     }

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.console.insight;
 
 import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
-import com.jitrace.app.insight.numbers.StockFigures;
+import com.jitrace.app.insight.numbers.StockCounts;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -35,7 +35,7 @@ public class NumbersPage {
      * @param key narrows the numbers or the list of goods down to this row; "" if nothing does
      * @param most items of the table's largest row
      */
-    public record FigureLine(String key, String name, StockFigures figures, long most) {
+    public record FigureLine(String key, String name, StockCounts figures, long most) {
         /** The width of a part of the bar. */
         public long percent(long items) {
             return Math.max(0, items) * 100 / Math.max(1, most);
@@ -45,7 +45,7 @@ public class NumbersPage {
     private final GoodsOverviewQueries goodsOverviewQueries;
     private final DisplayTexts displayTexts;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final Map<String, List<FigureLine>> tables = new HashMap<>();
     private @Nullable PlaceMap map;
 
@@ -54,11 +54,11 @@ public class NumbersPage {
             GoodsOverviewQueries goodsOverviewQueries,
             DisplayTexts displayTexts,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.goodsOverviewQueries = goodsOverviewQueries;
         this.displayTexts = displayTexts;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public int days() {
@@ -70,7 +70,7 @@ public class NumbersPage {
 
     public List<FilterOption> periods() {
         return OTHER_DAYS.stream()
-                .map(days -> new FilterOption(String.valueOf(days), shell.say("time.days", days)))
+                .map(days -> new FilterOption(String.valueOf(days), consolePageContext.say("time.days", days)))
                 .toList();
     }
 
@@ -81,8 +81,8 @@ public class NumbersPage {
                 : "region";
     }
 
-    public StockFigures total() {
-        return table("region").stream().map(FigureLine::figures).reduce(StockFigures.NONE, StockFigures::plus);
+    public StockCounts total() {
+        return table("region").stream().map(FigureLine::figures).reduce(StockCounts.NONE, StockCounts::plus);
     }
 
     public List<FigureLine> rows() {
@@ -93,9 +93,9 @@ public class NumbersPage {
     public String chart() {
         boolean days = tab().equals("time");
         List<FigureLine> shown = days ? rows().reversed() : top(tab(), BARS_MAX);
-        JsonArrayBuilder series = JsonFactory.array().add(series("sold", shown, StockFigures::sold));
+        JsonArrayBuilder series = JsonFactory.array().add(series("sold", shown, StockCounts::sold));
         if (!days) {
-            series.add(series("stock", shown, StockFigures::stock)).add(series("way", shown, StockFigures::onTheWay));
+            series.add(series("stock", shown, StockCounts::stock)).add(series("way", shown, StockCounts::onTheWay));
         }
         return JsonFactory.object()
                 .add(
@@ -106,10 +106,10 @@ public class NumbersPage {
                 .toString();
     }
 
-    private JsonObjectBuilder series(String stage, List<FigureLine> lines, Function<StockFigures, Long> items) {
+    private JsonObjectBuilder series(String stage, List<FigureLine> lines, Function<StockCounts, Long> items) {
         return JsonFactory.object()
                 .add("id", stage)
-                .add("label", shell.say("stage." + stage))
+                .add("label", consolePageContext.say("stage." + stage))
                 .add(
                         "data",
                         JsonFactory.array(lines.stream()
@@ -171,12 +171,12 @@ public class NumbersPage {
                 largestFirst(lines(
                         goodsOverviewQueries.byRegion(cut),
                         code -> code,
-                        code -> code.isEmpty() ? shell.say("goods.no-place") : displayTexts.region(code)));
+                        code -> code.isEmpty() ? consolePageContext.say("goods.no-place") : displayTexts.region(code)));
         };
     }
 
     private static <K> Stream<FigureLine> lines(
-            Map<K, StockFigures> all, Function<K, String> key, Function<K, String> name) {
+            Map<K, StockCounts> all, Function<K, String> key, Function<K, String> name) {
         return all.entrySet().stream()
                 .map(one -> new FigureLine(key.apply(one.getKey()), name.apply(one.getKey()), one.getValue(), 0));
     }

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.web.console.layout.ApprovalWording;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -18,16 +18,16 @@ import org.jspecify.annotations.Nullable;
 public class ApprovalsPage {
     private final ApprovalService approvalService;
     private final CurrentUser user;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable List<Row> rows;
     private final ApprovalWording approvalWording;
 
     @Inject
-    ApprovalsPage(ApprovalService approvalService, CurrentUser user, Shell shell, ApprovalWording approvalWording) {
+    ApprovalsPage(ApprovalService approvalService, CurrentUser user, ConsolePageContext consolePageContext, ApprovalWording approvalWording) {
         this.approvalWording = approvalWording;
         this.approvalService = approvalService;
         this.user = user;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /**
@@ -76,14 +76,14 @@ public class ApprovalsPage {
     private @Nullable String decide(String id, boolean approve) {
         ApprovalService.Decision decision = approvalService.decide(id, approve);
         if (decision instanceof ApprovalService.Decided) {
-            return shell.go("tasks", approve ? "approvals.is-approved" : "approvals.is-declined");
+            return consolePageContext.go("tasks", approve ? "approvals.is-approved" : "approvals.is-declined");
         } else if (decision instanceof ApprovalService.Hindered hindered) {
-            return shell.refuse(shell.say(hindered.code(), hindered.arguments().toArray()));
+            return consolePageContext.refuse(consolePageContext.say(hindered.code(), hindered.arguments().toArray()));
         } else if (decision instanceof ApprovalService.AlreadyDecided already) {
-            return shell.refuse(shell.say("approvals.already", already.request().decidedByName()));
+            return consolePageContext.refuse(consolePageContext.say("approvals.already", already.request().decidedByName()));
         }
-        return shell.refuse(
-                shell.say(decision instanceof ApprovalService.OwnRequest ? "approvals.own" : "approvals.unknown"));
+        return consolePageContext.refuse(
+                consolePageContext.say(decision instanceof ApprovalService.OwnRequest ? "approvals.own" : "approvals.unknown"));
     }
 
     private Row row(ApprovalRequest request) {
@@ -94,10 +94,10 @@ public class ApprovalsPage {
                 request.askedByName(),
                 request.askedAt(),
                 state,
-                shell.say("approval.state." + state),
+                consolePageContext.say("approval.state." + state),
                 request.isWaiting()
                         ? ""
-                        : shell.say("approvals.decided-by", request.decidedByName(), shell.minute(request.decidedAt())),
+                        : consolePageContext.say("approvals.decided-by", request.decidedByName(), consolePageContext.minute(request.decidedAt())),
                 request.isAskedBy(user.required()),
                 approvalService.isFor(request, user.required()));
     }

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.importing.ImportJob;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.JobService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 public class JobsPage {
     private final JobService jobService;
     private final CurrentUser user;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable List<Row> rows;
 
     @Inject
-    JobsPage(JobService jobService, CurrentUser user, Shell shell) {
+    JobsPage(JobService jobService, CurrentUser user, ConsolePageContext consolePageContext) {
         this.jobService = jobService;
         this.user = user;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /**
@@ -76,13 +76,13 @@ public class JobsPage {
     public @Nullable String cancel(String id) {
         JobService.Cancelling outcome = jobService.cancel(id);
         if (outcome instanceof JobService.Cancelled) {
-            return shell.go("jobs", "jobs.is-cancelled");
+            return consolePageContext.go("jobs", "jobs.is-cancelled");
         } else if (outcome instanceof JobService.Stopping) {
-            return shell.go("jobs", "jobs.is-stopping");
+            return consolePageContext.go("jobs", "jobs.is-stopping");
         } else if (outcome instanceof JobService.Over) {
-            return shell.refuse(shell.say("jobs.too-late"));
+            return consolePageContext.refuse(consolePageContext.say("jobs.too-late"));
         }
-        return shell.refuse(shell.say(outcome instanceof JobService.NotYours ? "jobs.not-yours" : "jobs.unknown"));
+        return consolePageContext.refuse(consolePageContext.say(outcome instanceof JobService.NotYours ? "jobs.not-yours" : "jobs.unknown"));
     }
 
     private Row row(Job job) {
@@ -94,14 +94,14 @@ public class JobsPage {
                 .orElse("");
         return new Row(
                 job.id(),
-                shell.say("job.kind." + job.kind(), job.subject()),
+                consolePageContext.say("job.kind." + job.kind(), job.subject()),
                 job.createdByName(),
                 job.createdAt(),
                 state,
-                shell.say("job.state." + (stopping ? "stopping" : state)),
+                consolePageContext.say("job.state." + (stopping ? "stopping" : state)),
                 job.done(),
                 job.total(),
-                job.reason().isEmpty() ? "" : shell.say(job.reason(), job.argument()),
+                job.reason().isEmpty() ? "" : consolePageContext.say(job.reason(), job.argument()),
                 file,
                 note(job),
                 job.createdBy().equals(user.required().accountId())
@@ -115,8 +115,8 @@ public class JobsPage {
     private String note(Job job) {
         return job.result()
                 .map(result -> result.secret()
-                        ? shell.say("jobs.secret")
-                        : shell.say("jobs.kept-until", shell.minute(result.until())))
+                        ? consolePageContext.say("jobs.secret")
+                        : consolePageContext.say("jobs.kept-until", consolePageContext.minute(result.until())))
                 .orElse("");
     }
 }

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.approval.ApprovalHandler;
 import com.jitrace.app.organisation.approval.SoleApprovalService;
 import com.jitrace.app.web.console.layout.ApprovalWording;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.RequestScoped;
@@ -25,7 +25,7 @@ public class SoleApprovalBean implements TodoSource {
     private final SoleApprovalService soleApprovalService;
     private final CurrentUser user;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final ApprovalWording approvalWording;
 
     @Inject
@@ -33,13 +33,13 @@ public class SoleApprovalBean implements TodoSource {
             SoleApprovalService soleApprovalService,
             CurrentUser user,
             PageAddress pageAddress,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             ApprovalWording approvalWording) {
         this.approvalWording = approvalWording;
         this.soleApprovalService = soleApprovalService;
         this.user = user;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public List<SoleApprovalService.OwnRequest> waiting() {
@@ -60,18 +60,18 @@ public class SoleApprovalBean implements TodoSource {
 
     public @Nullable String approve() {
         Optional<ApprovalHandler.Hindered> hindered =
-                soleApprovalService.approve(pageAddress.text("own-request"), shell.parameter("own-password"));
+                soleApprovalService.approve(pageAddress.text("own-request"), consolePageContext.parameter("own-password"));
         return hindered.isPresent()
-                ? shell.refuse(shell.say(
+                ? consolePageContext.refuse(consolePageContext.say(
                         hindered.get().code(), hindered.get().arguments().toArray()))
-                : shell.go(pageAddress.again(), "approvals.is-approved");
+                : consolePageContext.go(pageAddress.again(), "approvals.is-approved");
     }
 
     @Override
     public List<Todo> forPerson(SignedInUser who) {
         return waiting().stream()
                 .map(one -> new Todo(
-                        shell.say(
+                        consolePageContext.say(
                                 one.covered() ? "home.decide" : "alone.needs-second",
                                 approvalWording.asked(one.request())),
                         "/console/tasks.xhtml"))

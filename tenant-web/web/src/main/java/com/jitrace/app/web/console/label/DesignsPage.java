@@ -3,11 +3,11 @@ package com.jitrace.app.web.console.label;
 import com.jitrace.app.goods.label.LabelDesign;
 import com.jitrace.app.goods.label.LabelDesignService;
 import com.jitrace.app.goods.label.LabelProofService;
-import com.jitrace.app.goods.label.LabelStock;
+import com.jitrace.app.goods.label.LabelPaper;
 import com.jitrace.app.goods.label.Symbology;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.form.SaveResultMessages;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -38,24 +38,24 @@ public class DesignsPage {
     private final LabelDesignService labelDesignService;
     private final LabelProofService labelProofService;
     private final SaveResultMessages saveResultMessages;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     DesignsPage(
             LabelDesignService labelDesignService,
             LabelProofService labelProofService,
             SaveResultMessages saveResultMessages,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.labelDesignService = labelDesignService;
         this.labelProofService = labelProofService;
         this.saveResultMessages = saveResultMessages;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
     void load() {
         all = labelDesignService.all();
-        LabelDesign design = labelDesignService.find(shell.parameter("id")).orElse(LabelDesign.STANDARD);
+        LabelDesign design = labelDesignService.find(consolePageContext.parameter("id")).orElse(LabelDesign.STANDARD);
         name = design.name();
         stock = design.stock().name();
         width = String.valueOf(design.width());
@@ -73,11 +73,11 @@ public class DesignsPage {
     }
 
     public String size(LabelDesign design) {
-        return LabelPreview.size(design, shell.text());
+        return LabelPreview.size(design, consolePageContext.text());
     }
 
     public List<String> stocks() {
-        return Stream.of(LabelStock.values()).map(LabelStock::name).toList();
+        return Stream.of(LabelPaper.values()).map(LabelPaper::name).toList();
     }
 
     public List<String> symbols() {
@@ -87,29 +87,29 @@ public class DesignsPage {
     /** Of the form as it is filled in now. */
     public LabelPreview preview() {
         return previews.computeIfAbsent(
-                typed(), design -> LabelPreview.of(design, labelProofService.ofSample(design), shell.text()));
+                typed(), design -> LabelPreview.of(design, labelProofService.ofSample(design), consolePageContext.text()));
     }
 
     public @Nullable String save() {
-        return switch (labelDesignService.save(shell.parameter("id"), typed())) {
-            case LabelDesignService.Saved saved -> shell.go("designs?id=" + saved.id(), "labels.saved");
+        return switch (labelDesignService.save(consolePageContext.parameter("id"), typed())) {
+            case LabelDesignService.Saved saved -> consolePageContext.go("designs?id=" + saved.id(), "labels.saved");
             case LabelDesignService.NotSaved not -> saveResultMessages.refuse(not.faults());
         };
     }
 
     public String delete() {
-        return shell.go(
+        return consolePageContext.go(
                 "designs",
-                labelDesignService.delete(shell.parameter("id")) ? "labels.deleted" : "labels.design-unknown");
+                labelDesignService.delete(consolePageContext.parameter("id")) ? "labels.deleted" : "labels.design-unknown");
     }
 
     private LabelDesign typed() {
         return new LabelDesign(
                         name,
-                        LabelStock.valueOf(stock),
-                        TypedNumber.of(width).orElse(LabelDesign.STANDARD.width()),
-                        TypedNumber.of(height).orElse(LabelDesign.STANDARD.height()),
-                        TypedNumber.of(dpi).orElse(0),
+                        LabelPaper.valueOf(stock),
+                        FormNumberParser.of(width).orElse(LabelDesign.STANDARD.width()),
+                        FormNumberParser.of(height).orElse(LabelDesign.STANDARD.height()),
+                        FormNumberParser.of(dpi).orElse(0),
                         Symbology.valueOf(symbol),
                         Stream.of(LabelDesign.LabelPart.values())
                                 .filter(part -> parts.getOrDefault(part.name(), false))

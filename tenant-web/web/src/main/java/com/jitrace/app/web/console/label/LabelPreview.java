@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.label;
 
 import com.jitrace.app.goods.label.LabelDesign;
-import com.jitrace.app.goods.label.LabelProof;
-import com.jitrace.app.goods.label.LabelStock;
+import com.jitrace.app.goods.label.LabelPrintCheck;
+import com.jitrace.app.goods.label.LabelPaper;
 import com.jitrace.app.text.Texts;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -19,17 +19,17 @@ public record LabelPreview(String image, String caption, List<String> warnings) 
         return new LabelPreview("", why, List.of());
     }
 
-    static LabelPreview of(LabelDesign design, LabelProof proof, Texts texts) {
+    static LabelPreview of(LabelDesign design, LabelPrintCheck proof, Texts texts) {
         return switch (proof) {
-            case LabelProof.Printable fits ->
+            case LabelPrintCheck.Printable fits ->
                 new LabelPreview(
-                        SvgAddress.of(fits.svg()),
+                        SvgDataUrl.of(fits.svg()),
                         size(design, texts) + " · "
                                 + texts.say("labels.measures", fits.moduleMillimetres(), fits.letterMillimetres()),
                         fits.warnings().stream()
                                 .map(warning -> warning.in(texts))
                                 .toList());
-            case LabelProof.Unprintable not ->
+            case LabelPrintCheck.Unprintable not ->
                 missing(not.faults().stream()
                         .map(fault -> fault.in(texts))
                         .distinct()
@@ -38,7 +38,7 @@ public record LabelPreview(String image, String caption, List<String> warnings) 
     }
 
     static String size(LabelDesign design, Texts texts) {
-        return (design.stock() == LabelStock.ROLL
+        return (design.stock() == LabelPaper.ROLL
                         ? texts.say("labels.roll", design.width(), design.height())
                         : texts.say("labels.stock." + design.stock()))
                 + " · " + design.dpi() + " dpi";

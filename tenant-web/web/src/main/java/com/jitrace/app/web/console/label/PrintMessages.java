@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.label;
 import com.jitrace.app.goods.printing.PrintOrder;
 import com.jitrace.app.goods.printing.PrintResult;
 import com.jitrace.app.web.console.form.SaveResultMessages;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 class PrintMessages {
     private final SaveResultMessages saveResultMessages;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    PrintMessages(SaveResultMessages saveResultMessages, Shell shell) {
+    PrintMessages(SaveResultMessages saveResultMessages, ConsolePageContext consolePageContext) {
         this.saveResultMessages = saveResultMessages;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** The result of a step that was taken. */
@@ -28,7 +28,7 @@ class PrintMessages {
                 return Optional.of(done.value());
             }
             case PrintResult.Refused<T> refused -> saveResultMessages.refuse(refused.faults());
-            case PrintResult.Unknown<T> unknown -> shell.refuse(shell.say("print.unknown"));
+            case PrintResult.Unknown<T> unknown -> consolePageContext.refuse(consolePageContext.say("print.unknown"));
         }
         return Optional.empty();
     }
@@ -37,7 +37,7 @@ class PrintMessages {
     @Nullable
     String tell(PrintResult<PrintOrder> outcome, String key) {
         return value(outcome)
-                .map(order -> shell.go("printing?id=" + order.id(), key))
+                .map(order -> consolePageContext.go("printing?id=" + order.id(), key))
                 .orElse(null);
     }
 }

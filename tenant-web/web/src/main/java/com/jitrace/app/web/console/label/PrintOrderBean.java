@@ -6,7 +6,7 @@ import com.jitrace.app.goods.label.LabelProofService;
 import com.jitrace.app.goods.printing.PrintOrderService;
 import com.jitrace.app.goods.printing.PrintRequest;
 import com.jitrace.app.organisation.partner.PartnerLookup;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -33,7 +33,7 @@ public class PrintOrderBean {
     private final LabelDesignService labelDesignService;
     private final LabelProofService labelProofService;
     private final PrintMessages messages;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     PrintOrderBean(
@@ -41,12 +41,12 @@ public class PrintOrderBean {
             LabelDesignService labelDesignService,
             LabelProofService labelProofService,
             PrintMessages messages,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.printOrderService = printOrderService;
         this.labelDesignService = labelDesignService;
         this.labelProofService = labelProofService;
         this.messages = messages;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
@@ -72,23 +72,23 @@ public class PrintOrderBean {
                 typed -> labelDesignService
                         .find(design)
                         .map(chosen -> LabelPreview.of(
-                                chosen, labelProofService.ofBatch(chosen, shell.parameter("batch"), lot), shell.text()))
-                        .orElseGet(() -> LabelPreview.missing(shell.say("labels.design-unknown"))));
+                                chosen, labelProofService.ofBatch(chosen, consolePageContext.parameter("batch"), lot), consolePageContext.text()))
+                        .orElseGet(() -> LabelPreview.missing(consolePageContext.say("labels.design-unknown"))));
     }
 
     public @Nullable String order() {
         PrintRequest request = new PrintRequest(
-                shell.parameter("batch"),
-                TypedNumber.index(first).orElse(0),
-                TypedNumber.index(last),
+                consolePageContext.parameter("batch"),
+                FormNumberParser.index(first).orElse(0),
+                FormNumberParser.index(last),
                 design,
                 LabelFormat.valueOf(format),
-                TypedNumber.of(perFile),
+                FormNumberParser.of(perFile),
                 lot,
                 printer,
                 note);
         return messages.value(printOrderService.order(request))
-                .map(ordered -> shell.go("printing?id=" + ordered.id(), "print.asked"))
+                .map(ordered -> consolePageContext.go("printing?id=" + ordered.id(), "print.asked"))
                 .orElse(null);
     }
 

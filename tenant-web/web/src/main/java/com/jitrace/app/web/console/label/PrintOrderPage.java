@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.web.console.form.ItemNumberConversion;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -28,15 +28,15 @@ public class PrintOrderPage {
     private final PrintOrderViewService printOrderViewService;
     private final CurrentUser user;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     PrintOrderPage(
-            PrintOrderViewService printOrderViewService, CurrentUser user, PageAddress pageAddress, Shell shell) {
+            PrintOrderViewService printOrderViewService, CurrentUser user, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.printOrderViewService = printOrderViewService;
         this.user = user;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
@@ -60,22 +60,22 @@ public class PrintOrderPage {
     public String preview() {
         return printOrderViewService
                 .preview(pageAddress.text("id"))
-                .map(SvgAddress::of)
+                .map(SvgDataUrl::of)
                 .orElse("");
     }
 
     public String sides(PrintOrder one) {
         return one.printer().isEmpty()
-                ? shell.say("print.ourselves")
+                ? consolePageContext.say("print.ourselves")
                 : printOrderViewService.brandName(one) + " → " + one.printerName();
     }
 
     public String size(PrintOrder one) {
-        return LabelPreview.size(one.design(), shell.text());
+        return LabelPreview.size(one.design(), consolePageContext.text());
     }
 
     public String range(PrintOrder one) {
-        return new ItemNumberRange(one.ref(), one.span().first(), one.span().last()).in(shell.text());
+        return new ItemNumberRange(one.ref(), one.span().first(), one.span().last()).in(consolePageContext.text());
     }
 
     /** As a report takes them. */

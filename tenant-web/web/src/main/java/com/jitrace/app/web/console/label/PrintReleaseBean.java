@@ -4,7 +4,7 @@ import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.printing.PrintReleaseService;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -20,29 +20,29 @@ public class PrintReleaseBean {
     private String last = "";
     private final PrintReleaseService printReleaseService;
     private final MovementResultMessages movementResultMessages;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     PrintReleaseBean(
-            PrintReleaseService printReleaseService, MovementResultMessages movementResultMessages, Shell shell) {
+            PrintReleaseService printReleaseService, MovementResultMessages movementResultMessages, ConsolePageContext consolePageContext) {
         this.printReleaseService = printReleaseService;
         this.movementResultMessages = movementResultMessages;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public @Nullable String release() {
         if (place.unread()) {
             return movementResultMessages.noPlace(place);
         }
-        String id = shell.parameter("id");
+        String id = consolePageContext.parameter("id");
         Optional<RecordingResult> recorded = printReleaseService.release(
                 id,
-                TypedNumber.index(first).orElse(0),
-                TypedNumber.index(last).orElse(Integer.MAX_VALUE),
+                FormNumberParser.index(first).orElse(0),
+                FormNumberParser.index(last).orElse(Integer.MAX_VALUE),
                 place.where());
         return recorded.isPresent()
                 ? movementResultMessages.tell("printing?id=" + id, "release", recorded.get())
-                : shell.refuse(shell.say("print.unknown"));
+                : consolePageContext.refuse(consolePageContext.say("print.unknown"));
     }
 
     public PlaceForm getPlace() {

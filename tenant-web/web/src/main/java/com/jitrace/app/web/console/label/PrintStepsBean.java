@@ -5,7 +5,7 @@ import com.jitrace.app.goods.printing.PrintOrder;
 import com.jitrace.app.goods.printing.PrintReportService;
 import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.organisation.session.RequestOrigin;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.ExternalContext;
@@ -28,7 +28,7 @@ public class PrintStepsBean {
     private final PrintReportService printReportService;
     private final PrintOrderPage printOrderPage;
     private final PrintMessages messages;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     PrintStepsBean(
@@ -36,12 +36,12 @@ public class PrintStepsBean {
             PrintReportService printReportService,
             PrintOrderPage printOrderPage,
             PrintMessages messages,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.printHandoverService = printHandoverService;
         this.printReportService = printReportService;
         this.printOrderPage = printOrderPage;
         this.messages = messages;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** A correction starts from the last report. */
@@ -72,7 +72,7 @@ public class PrintStepsBean {
 
     public void downloadAll(String id) throws IOException {
         if (printOrderPage.readyTogether() == 0) {
-            shell.refuse(shell.say("print.no-download"));
+            consolePageContext.refuse(consolePageContext.say("print.no-download"));
             return;
         }
         // before the answer begins, because it may lead to another page
@@ -90,14 +90,14 @@ public class PrintStepsBean {
     }
 
     public @Nullable String withdraw() {
-        return messages.tell(printHandoverService.withdraw(shell.parameter("id")), "print.withdrawn");
+        return messages.tell(printHandoverService.withdraw(consolePageContext.parameter("id")), "print.withdrawn");
     }
 
     public @Nullable String report() {
         return messages.tell(
                 printReportService.report(
-                        shell.parameter("id"),
-                        TypedNumber.of(printed).orElse(0),
+                        consolePageContext.parameter("id"),
+                        FormNumberParser.of(printed).orElse(0),
                         wasted.lines().toList()),
                 "print.reported");
     }
@@ -106,12 +106,12 @@ public class PrintStepsBean {
     public @Nullable String accept() {
         PrintOrder order = printOrderPage.getOrder();
         if (order == null || !confirmation.equals(String.valueOf(order.wasted().count()))) {
-            return shell.refuseAt("confirmation", shell.say("print.not-confirmed"));
+            return consolePageContext.refuseAt("confirmation", consolePageContext.say("print.not-confirmed"));
         }
         return messages.value(printReportService.accept(
                         order.id(),
-                        TypedNumber.of(shell.parameter("seen-report")).orElse(0)))
-                .map(waiting -> shell.go(
+                        FormNumberParser.of(consolePageContext.parameter("seen-report")).orElse(0)))
+                .map(waiting -> consolePageContext.go(
                         "printing?id=" + order.id(),
                         waiting.items() == 0 ? "print.next.CLOSED" : "cancel.sent",
                         waiting.items()))

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.label;
 import com.jitrace.app.goods.printing.PrintOrderViewService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.Dependent;
@@ -14,12 +14,12 @@ import java.util.List;
 @Dependent
 class PrintTodoSource implements TodoSource {
     private final PrintOrderViewService printOrderViewService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    PrintTodoSource(PrintOrderViewService printOrderViewService, Shell shell) {
+    PrintTodoSource(PrintOrderViewService printOrderViewService, ConsolePageContext consolePageContext) {
         this.printOrderViewService = printOrderViewService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @Override
@@ -27,7 +27,7 @@ class PrintTodoSource implements TodoSource {
         return who.has(Role.BRAND_ADMIN)
                 ? printOrderViewService.toAccept().stream()
                         .map(order -> new Todo(
-                                shell.say("print.to-accept", order.ref()), "/console/printing.xhtml?id=" + order.id()))
+                                consolePageContext.say("print.to-accept", order.ref()), "/console/printing.xhtml?id=" + order.id()))
                         .toList()
                 : List.of();
     }

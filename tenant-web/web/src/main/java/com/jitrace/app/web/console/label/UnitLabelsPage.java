@@ -4,7 +4,7 @@ import com.jitrace.app.goods.label.logistic.LogisticFormat;
 import com.jitrace.app.goods.label.logistic.LogisticLabelService;
 import com.jitrace.app.goods.label.logistic.LogisticUnit;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -23,13 +23,13 @@ public class UnitLabelsPage {
     private Optional<LogisticUnit> shown = Optional.empty();
     private final LogisticLabelService logisticLabelService;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    UnitLabelsPage(LogisticLabelService logisticLabelService, PageAddress pageAddress, Shell shell) {
+    UnitLabelsPage(LogisticLabelService logisticLabelService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.logisticLabelService = logisticLabelService;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
@@ -45,12 +45,12 @@ public class UnitLabelsPage {
             return;
         }
         if (!code.isEmpty()) {
-            files.add(new LabelFile(shell.say("logistic.own"), query()));
+            files.add(new LabelFile(consolePageContext.say("logistic.own"), query()));
         }
         int count = logisticLabelService.count(cases);
         for (int offset = 0; offset < count; offset += LogisticLabelService.LABELS_PER_FILE_MAX) {
             files.add(new LabelFile(
-                    shell.say(
+                    consolePageContext.say(
                             "logistic.cases",
                             offset + 1,
                             Math.min(count, offset + LogisticLabelService.LABELS_PER_FILE_MAX)),
@@ -77,7 +77,7 @@ public class UnitLabelsPage {
     }
 
     public String preview() {
-        return shown.map(unit -> SvgAddress.of(LogisticFormat.preview(unit, logisticLabelService.sender())))
+        return shown.map(unit -> SvgDataUrl.of(LogisticFormat.preview(unit, logisticLabelService.sender())))
                 .orElse("");
     }
 }

@@ -16,21 +16,21 @@ public class ApprovalWording {
     private static final int PRODUCTS_NAMED_MAX = 3;
 
     private final RecalledProductNames recalledProductNames;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    ApprovalWording(RecalledProductNames recalledProductNames, Shell shell) {
+    ApprovalWording(RecalledProductNames recalledProductNames, ConsolePageContext consolePageContext) {
         this.recalledProductNames = recalledProductNames;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** What a request asks for. */
     public String asked(ApprovalRequest request) {
         Object[] words = request.words();
         words[0] = request.kind().equals("receiving.override")
-                ? shell.items(request.subject())
+                ? consolePageContext.items(request.subject())
                 : withProducts(request.subject(), recalledProductNames.read(request));
-        return shell.say(request.textKey(), words);
+        return consolePageContext.say(request.textKey(), words);
     }
 
     /** Like "7F3KQ 1–2 · City e-bike C1". */
@@ -40,6 +40,6 @@ public class ApprovalWording {
         }
         String named = products.stream().limit(PRODUCTS_NAMED_MAX).collect(Collectors.joining("; "));
         int more = products.size() - PRODUCTS_NAMED_MAX;
-        return subject + " · " + (more > 0 ? shell.say("insight.and-more", named, more) : named);
+        return subject + " · " + (more > 0 ? consolePageContext.say("insight.and-more", named, more) : named);
     }
 }

@@ -22,8 +22,8 @@ public class HomePage {
 
     private final CurrentUser user;
     private final Notifications notifications;
-    private final Shell shell;
-    private final OpenTasks tasks;
+    private final ConsolePageContext consolePageContext;
+    private final OpenTodoList openTodoList;
     private @Nullable List<Notification> unseen;
     private @Nullable List<Todo> todo;
     private final OrganisationWorkloadQueries organisationWorkloadQueries;
@@ -32,14 +32,14 @@ public class HomePage {
     HomePage(
             CurrentUser user,
             Notifications notifications,
-            Shell shell,
-            OpenTasks tasks,
+            ConsolePageContext consolePageContext,
+            OpenTodoList openTodoList,
             OrganisationWorkloadQueries organisationWorkloadQueries) {
         this.organisationWorkloadQueries = organisationWorkloadQueries;
         this.user = user;
         this.notifications = notifications;
-        this.shell = shell;
-        this.tasks = tasks;
+        this.consolePageContext = consolePageContext;
+        this.openTodoList = openTodoList;
     }
 
     public boolean isBrand() {
@@ -60,7 +60,7 @@ public class HomePage {
     /** The signed-in user's open tasks, the most urgent first. */
     public List<Todo> todo() {
         if (todo == null) {
-            todo = tasks.of(user.required());
+            todo = openTodoList.of(user.required());
         }
         return todo;
     }
@@ -81,9 +81,9 @@ public class HomePage {
     public List<Todo> news() {
         return eachOnce(
                 unseen().stream()
-                        .map(notice -> new Todo(notice.sentence(shell.text()), notice.link()))
+                        .map(notice -> new Todo(notice.sentence(consolePageContext.text()), notice.link()))
                         .toList(),
-                shell.text());
+                consolePageContext.text());
     }
 
     /** Equal lines become one with their number, so that a till's refusals do not hide other news. */

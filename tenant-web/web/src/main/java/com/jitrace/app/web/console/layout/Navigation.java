@@ -49,7 +49,7 @@ public class Navigation {
     private final CurrentUser user;
     private final PageRefreshQueries pageRefreshQueries;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final OrganisationWorkloadQueries organisationWorkloadQueries;
     private long jobs = -1;
     private @Nullable List<Menu.Section> sections;
@@ -59,13 +59,13 @@ public class Navigation {
             CurrentUser user,
             PageRefreshQueries pageRefreshQueries,
             PageAddress pageAddress,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             OrganisationWorkloadQueries organisationWorkloadQueries) {
         this.organisationWorkloadQueries = organisationWorkloadQueries;
         this.user = user;
         this.pageRefreshQueries = pageRefreshQueries;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public boolean hasParts() {
@@ -89,7 +89,7 @@ public class Navigation {
         return sections()
                 .map(one -> new MenuLink(
                         one.pages().getFirst(),
-                        shell.say("menu." + one.name()),
+                        consolePageContext.say("menu." + one.name()),
                         one.icon(),
                         String.join(" ", one.pages()),
                         one.pages().contains(page)))
@@ -102,7 +102,7 @@ public class Navigation {
                 .map(Menu.Section::pages)
                 .filter(pages -> pages.size() > 1 && pages.contains(pageAddress.page()))
                 .flatMap(List::stream)
-                .map(page -> new MenuLink(page, shell.say("nav." + page), "", page, page.equals(pageAddress.page())))
+                .map(page -> new MenuLink(page, consolePageContext.say("nav." + page), "", page, page.equals(pageAddress.page())))
                 .toList();
     }
 
@@ -115,7 +115,7 @@ public class Navigation {
 
     public List<PageGroup> withoutTabs() {
         return Menu.withoutTabs(user.required(), organisationWorkloadQueries.profile()).stream()
-                .map(one -> new PageGroup(shell.say("menu." + one.name()), one.pages()))
+                .map(one -> new PageGroup(consolePageContext.say("menu." + one.name()), one.pages()))
                 .toList();
     }
 

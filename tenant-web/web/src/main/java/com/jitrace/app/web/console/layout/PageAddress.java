@@ -128,7 +128,7 @@ public class PageAddress {
         return address(parameters().stream());
     }
 
-    /** This page with its filters, for {@link Shell#go}. */
+    /** This page with its filters, for {@link ConsolePageContext#go}. */
     public String again() {
         return address().replace(Menu.address(page()), page());
     }

@@ -9,21 +9,21 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class SignInPage {
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private String name = "";
     private String password = "";
 
     @Inject
-    SignInPage(Shell shell) {
-        this.shell = shell;
+    SignInPage(ConsolePageContext consolePageContext) {
+        this.consolePageContext = consolePageContext;
     }
 
     public @Nullable String enter() {
-        return shell.signIn(name.trim(), password).orElse(null);
+        return consolePageContext.signIn(name.trim(), password).orElse(null);
     }
 
     public @Nullable String passkey() {
-        return shell.signInWithPasskey(shell.parameter("answer"));
+        return consolePageContext.signInWithPasskey(consolePageContext.parameter("answer"));
     }
 
     public String getName() {

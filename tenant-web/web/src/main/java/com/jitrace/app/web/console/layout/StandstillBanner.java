@@ -10,19 +10,19 @@ import jakarta.inject.Named;
 @RequestScoped
 public class StandstillBanner {
     private final ChainAvailability chainAvailability;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    StandstillBanner(ChainAvailability chainAvailability, Shell shell) {
+    StandstillBanner(ChainAvailability chainAvailability, ConsolePageContext consolePageContext) {
         this.chainAvailability = chainAvailability;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** "" while it certifies. */
     public String text() {
         return chainAvailability
                 .standstill()
-                .map(why -> shell.say("standstill.banner", shell.sentence(why)))
+                .map(why -> consolePageContext.say("standstill.banner", consolePageContext.sentence(why)))
                 .orElse("");
     }
 }

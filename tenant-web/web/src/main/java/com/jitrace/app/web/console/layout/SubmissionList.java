@@ -17,14 +17,14 @@ public class SubmissionList {
 
     private final Outbox outbox;
     private final CurrentUser user;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable List<Row> rows;
 
     @Inject
-    SubmissionList(Outbox outbox, CurrentUser user, Shell shell) {
+    SubmissionList(Outbox outbox, CurrentUser user, ConsolePageContext consolePageContext) {
         this.outbox = outbox;
         this.user = user;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /**
@@ -49,7 +49,7 @@ public class SubmissionList {
                 .filter(row -> row.id() == id)
                 .findFirst()
                 .or(() -> outbox.find(user.required().organisation(), id).map(this::row))
-                .orElseGet(() -> new Row(id, "", "waiting", shell.say("state.waiting"), "", 0));
+                .orElseGet(() -> new Row(id, "", "waiting", consolePageContext.say("state.waiting"), "", 0));
     }
 
     private Row row(OutboxMessage row) {
@@ -60,10 +60,10 @@ public class SubmissionList {
         };
         return new Row(
                 row.id(),
-                shell.say("subject." + row.subject()),
+                consolePageContext.say("subject." + row.subject()),
                 state,
-                shell.say("state." + state),
-                row.advice(shell.text()),
+                consolePageContext.say("state." + state),
+                row.advice(consolePageContext.text()),
                 row.createdAt());
     }
 }

@@ -9,7 +9,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 
-/** The number beside "Tasks and alerts". Each page shows it, so it takes four small queries and not all of {@link OpenTasks}. */
+/** The number beside "Tasks and alerts". Each page shows it, so it takes four small queries and not all of {@link OpenTodoList}. */
 @Named
 @RequestScoped
 public class TaskBadge {

@@ -52,8 +52,8 @@ public class UnavailableExceptionHandlerFactory extends ExceptionHandlerFactory 
         return shell().say("factors.due");
     }
 
-    private static Shell shell() {
-        return CDI.current().select(Shell.class).get();
+    private static ConsolePageContext shell() {
+        return CDI.current().select(ConsolePageContext.class).get();
     }
 
     private static final class Handler extends ExceptionHandlerWrapper {

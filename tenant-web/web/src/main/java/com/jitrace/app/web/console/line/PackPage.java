@@ -5,7 +5,7 @@ import com.jitrace.app.goods.packing.PackingStation;
 import com.jitrace.app.goods.packing.ScanPackingService;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.PlaceField;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -28,13 +28,13 @@ public class PackPage {
     private String lot = "";
     private final ScanPackingService scanPackingService;
     private final PlaceField placeField;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    PackPage(ScanPackingService scanPackingService, PlaceField placeField, Shell shell) {
+    PackPage(ScanPackingService scanPackingService, PlaceField placeField, ConsolePageContext consolePageContext) {
         this.scanPackingService = scanPackingService;
         this.placeField = placeField;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
@@ -58,13 +58,13 @@ public class PackPage {
         List<MovementRefusal> refusals = scanPackingService.start(new PackingStation.Setup(
                 each == null ? 0 : each, cases == null ? 0 : cases, numbered, lot, place.where()));
         return refusals.isEmpty()
-                ? shell.go("pack", "line.ready")
-                : shell.refuse(refusals.getFirst().sentence(shell.text()));
+                ? consolePageContext.go("pack", "line.ready")
+                : consolePageContext.refuse(refusals.getFirst().sentence(consolePageContext.text()));
     }
 
     public String finish() {
         scanPackingService.finish();
-        return shell.go("units", "line.finished");
+        return consolePageContext.go("units", "line.finished");
     }
 
     public PlaceForm getPlace() {

@@ -6,7 +6,7 @@ import com.jitrace.app.web.console.form.ItemNumberConversion;
 import com.jitrace.app.web.console.form.RangeForm;
 import com.jitrace.app.web.console.insight.FilterOption;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -21,14 +21,14 @@ public class TagsPage {
     private final RangeForm range = new RangeForm();
     private final NfcTagService nfcTagService;
     private final ProductListQueries productListQueries;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final PageAddress pageAddress;
 
     @Inject
-    TagsPage(NfcTagService nfcTagService, ProductListQueries productListQueries, Shell shell, PageAddress pageAddress) {
+    TagsPage(NfcTagService nfcTagService, ProductListQueries productListQueries, ConsolePageContext consolePageContext, PageAddress pageAddress) {
         this.nfcTagService = nfcTagService;
         this.productListQueries = productListQueries;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
         this.pageAddress = pageAddress;
     }
 
@@ -37,7 +37,7 @@ public class TagsPage {
     }
 
     public String name(NfcTagService.TagRange row) {
-        return shell.say(
+        return consolePageContext.say(
                 "tags.items",
                 row.items().ref(),
                 ItemNumberConversion.of(row.items().first(), row.items().last()));
@@ -51,15 +51,15 @@ public class TagsPage {
 
     public @Nullable String ask() {
         return switch (nfcTagService.ask(range.selection())) {
-            case NfcTagService.Asked asked -> shell.go("tags", "tags.asked");
-            case NfcTagService.NotAsked not -> shell.refuse(not.refusal().sentence(shell.text()));
+            case NfcTagService.Asked asked -> consolePageContext.go("tags", "tags.asked");
+            case NfcTagService.NotAsked not -> consolePageContext.refuse(not.refusal().sentence(consolePageContext.text()));
         };
     }
 
     public @Nullable String withdraw() {
         return nfcTagService.withdraw(pageAddress.text("id"))
-                ? shell.go("tags", "tags.withdrawn")
-                : shell.refuse(shell.say("tags.unknown"));
+                ? consolePageContext.go("tags", "tags.withdrawn")
+                : consolePageContext.refuse(consolePageContext.say("tags.unknown"));
     }
 
     public RangeForm getRange() {

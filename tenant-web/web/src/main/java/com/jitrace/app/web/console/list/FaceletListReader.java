@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.list;
 
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.Priority;
 import jakarta.el.ELResolver;
 import jakarta.el.ExpressionFactory;
@@ -29,12 +29,12 @@ import org.jspecify.annotations.Nullable;
 class FaceletListReader {
     private volatile @Nullable ServletContext pages;
     private final BeanManager beans;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    FaceletListReader(BeanManager beans, Shell shell) {
+    FaceletListReader(BeanManager beans, ConsolePageContext consolePageContext) {
         this.beans = beans;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** Before the jobs start; their threads cannot have the context injected. */
@@ -60,10 +60,10 @@ class FaceletListReader {
     }
 
     ListReader reader(Element list) {
-        return reader(list, beans.getELResolver(), shell);
+        return reader(list, beans.getELResolver(), consolePageContext);
     }
 
-    static ListReader reader(Element list, ELResolver namedBeans, Shell shell) {
+    static ListReader reader(Element list, ELResolver namedBeans, ConsolePageContext consolePageContext) {
         ExpressionFactory factory = ExpressionFactory.newInstance();
         StandardELContext context = new StandardELContext(factory);
         context.addELResolver(namedBeans);
@@ -74,10 +74,10 @@ class FaceletListReader {
                         !column.hasAttr("rendered") || Boolean.TRUE.equals(evaluated.apply(column.attr("rendered"))))
                 .map(column -> new ColumnValue(
                         column.attr("name"),
-                        shell.say(evaluated.apply(column.attr("title")).toString()),
+                        consolePageContext.say(evaluated.apply(column.attr("title")).toString()),
                         ColumnValue.Type.named(column.attr("type")),
                         factory.createValueExpression(context, column.attr("value"), Object.class)))
                 .toList();
-        return new ListReader(context, evaluated.apply(list.attr("rows")), columns, shell.locale(), shell.zone());
+        return new ListReader(context, evaluated.apply(list.attr("rows")), columns, consolePageContext.locale(), consolePageContext.zone());
     }
 }

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.organisation.job.PrivateResultFile;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.security.PageAccess;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -24,13 +24,13 @@ import org.jsoup.nodes.Element;
 class ListExportJob implements JobHandler {
     private final FaceletListReader faceletListReader;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    ListExportJob(FaceletListReader faceletListReader, PageAddress pageAddress, Shell shell) {
+    ListExportJob(FaceletListReader faceletListReader, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.faceletListReader = faceletListReader;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @Override
@@ -48,12 +48,12 @@ class ListExportJob implements JobHandler {
             return new JobResult.NotDone("list.gone", "");
         }
         pageAddress.assume(URI.create(order.address()));
-        shell.assume(order.language());
+        consolePageContext.assume(order.language());
         ListReader reader = faceletListReader.reader(list.get());
         ListUrlState address = new ListUrlState(pageAddress, list.get().hasAttr("prefixed") ? order.list() + "." : "");
         ListRows<?> rows = reader.read(address.query().upTo(ListExportService.ROWS_MAX));
         if (rows.total() > ListExportService.ROWS_MAX) {
-            return new JobResult.NotDone("list.too-long", shell.number(ListExportService.ROWS_MAX));
+            return new JobResult.NotDone("list.too-long", consolePageContext.number(ListExportService.ROWS_MAX));
         }
         PrivateResultFile file = new PrivateResultFile(run);
         AtomicLong written = new AtomicLong();

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.table.SpreadsheetOutputFormat;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.ExternalContext;
 import jakarta.faces.context.FacesContext;
@@ -27,7 +27,7 @@ class ListExports {
     private final ListExportService listExportService;
     private final CurrentUser user;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     ListExports(
@@ -35,12 +35,12 @@ class ListExports {
             ListExportService listExportService,
             CurrentUser user,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.lists = lists;
         this.listExportService = listExportService;
         this.user = user;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     void answer(FacesContext faces, String parameter) throws IOException {
@@ -55,21 +55,21 @@ class ListExports {
                 asked.group(1),
                 list.exportedColumns(),
                 SpreadsheetOutputFormat.valueOf(asked.group(2).toUpperCase(Locale.ROOT)),
-                shell.text().language());
+                consolePageContext.text().language());
         List<String> ticked = pageAddress.texts(PageLists.TICKED);
         boolean asJob = faces.isPostback() && !user.required().has(Role.AUDITOR);
         int rowsMax = asJob ? ListExportService.ROWS_MAX : ListExportService.ROWS_AT_ONCE_MAX;
         if (list.withKeys(ticked).size() != ticked.size()) {
-            shell.refuse(shell.say("list.changed"));
+            consolePageContext.refuse(consolePageContext.say("list.changed"));
         } else if (!ticked.isEmpty()) {
             send(faces, list, order, list.withKeys(ticked));
         } else if (list.total() > rowsMax) {
-            shell.refuse(shell.say("list.too-long", rowsMax));
+            consolePageContext.refuse(consolePageContext.say("list.too-long", rowsMax));
         } else if (asJob) {
             listExportService.order(order.fileName(), order.json(), list.total());
             faces.getApplication()
                     .getNavigationHandler()
-                    .handleNavigation(faces, null, shell.go("jobs", "list.export-started", list.total()));
+                    .handleNavigation(faces, null, consolePageContext.go("jobs", "list.export-started", list.total()));
         } else {
             send(
                     faces,

@@ -4,7 +4,7 @@ import com.jitrace.app.insight.export.ListExportService;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.faces.context.FacesContext;
 import java.util.Collection;
 import java.util.List;
@@ -20,15 +20,15 @@ public final class ListModel extends LazyDataModel<Object> {
     private static final long serialVersionUID = 1L;
     private static final int UNSEARCHED_ROWS_MAX = 10;
 
-    private final transient Shell shell;
+    private final transient ConsolePageContext consolePageContext;
     private final transient ListUrlState address;
     private final transient List<ListColumn> columns;
     private final transient ListReader reader;
     private final transient ListRows<?> page;
     private final transient List<Object> rows;
 
-    ListModel(FacesContext faces, ListTable table, PageAddress pageAddress, Shell shell) {
-        this.shell = shell;
+    ListModel(FacesContext faces, ListTable table, PageAddress pageAddress, ConsolePageContext consolePageContext) {
+        this.consolePageContext = consolePageContext;
         address = new ListUrlState(pageAddress, table.prefix());
         columns = table.getChildren().stream()
                 .filter(child -> child instanceof ListColumn && child.isRendered())
@@ -42,8 +42,8 @@ public final class ListModel extends LazyDataModel<Object> {
                         .filter(ListColumn::hasData)
                         .flatMap(column -> column.value().stream())
                         .toList(),
-                shell.locale(),
-                shell.zone());
+                consolePageContext.locale(),
+                consolePageContext.zone());
         page = reader.read(address.query());
         rows = List.copyOf(page.rows());
     }
@@ -144,7 +144,7 @@ public final class ListModel extends LazyDataModel<Object> {
         return address;
     }
 
-    Shell shell() {
-        return shell;
+    ConsolePageContext shell() {
+        return consolePageContext;
     }
 }

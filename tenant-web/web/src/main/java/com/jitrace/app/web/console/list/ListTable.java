@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.list;
 
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.faces.component.UIComponent;
 import jakarta.faces.component.visit.VisitCallback;
 import jakarta.faces.component.visit.VisitContext;
@@ -24,9 +24,9 @@ public class ListTable extends DataTable {
         setRows(ListQuery.PAGE_ROWS_MAX);
     }
 
-    ListModel open(PageAddress pageAddress, Shell shell) {
+    ListModel open(PageAddress pageAddress, ConsolePageContext consolePageContext) {
         if (model == null) {
-            model = new ListModel(getFacesContext(), this, pageAddress, shell);
+            model = new ListModel(getFacesContext(), this, pageAddress, consolePageContext);
             setFirst(model.offset());
             setPaginator(model.total() > getRows());
         }

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.list;
 
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.el.ELContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.FacesContext;
@@ -24,12 +24,12 @@ public class PageLists {
 
     private final Map<String, ListModel> models = new HashMap<>();
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    PageLists(PageAddress pageAddress, Shell shell) {
+    PageLists(PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** A list is read only for a whole page, and after the action of a form. */
@@ -45,7 +45,7 @@ public class PageLists {
                 asked -> table(id)
                         .orElseThrow(
                                 () -> new IllegalStateException("the list " + id + " is inside a form or a repetition"))
-                        .open(pageAddress, shell));
+                        .open(pageAddress, consolePageContext));
     }
 
     Optional<ListModel> offered(String id) {
@@ -70,16 +70,16 @@ public class PageLists {
                 .limit(ListQuery.PAGE_ROWS_MAX)
                 .toList()) {
             if (call(bean, method, key) != null) {
-                outcomes.merge(shell.notice(), 1, Integer::sum);
+                outcomes.merge(consolePageContext.notice(), 1, Integer::sum);
             }
         }
-        String next = shell.go(
+        String next = consolePageContext.go(
                 pageAddress.again(),
                 "list.outcomes",
                 outcomes.entrySet().stream()
-                        .map(one -> shell.say("list.outcome", one.getValue(), one.getKey()))
+                        .map(one -> consolePageContext.say("list.outcome", one.getValue(), one.getKey()))
                         .collect(Collectors.joining(" ")));
-        return shell.faults().isEmpty() ? next : null;
+        return consolePageContext.faults().isEmpty() ? next : null;
     }
 
     private static @Nullable Object call(Object bean, String method, String key) {

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.manufacturer;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.part.AllotmentService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -20,7 +20,7 @@ public class AllotmentsBean {
     private final AllotmentService allotmentService;
 
     private final CurrentUser user;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private String party = "";
     private String part = "";
     private long codes = 1_000;
@@ -28,11 +28,11 @@ public class AllotmentsBean {
     private boolean marks;
 
     @Inject
-    AllotmentsBean(AllotmentService allotmentService, CurrentUser user, Shell shell) {
+    AllotmentsBean(AllotmentService allotmentService, CurrentUser user, ConsolePageContext consolePageContext) {
         this.allotmentService = allotmentService;
 
         this.user = user;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** Fills the form with the allotment in the address. */
@@ -50,7 +50,7 @@ public class AllotmentsBean {
     }
 
     private boolean isChosen(String supplier, String product) {
-        return shell.parameter("grant").equals(supplier + product);
+        return consolePageContext.parameter("grant").equals(supplier + product);
     }
 
     public String sourcesOf(AllotmentService.Row row) {
@@ -82,10 +82,10 @@ public class AllotmentsBean {
                 typedSources(),
                 Optional.of(marks).filter(ticked -> ticked || isChosen(party, part)));
         if (outcome instanceof AllotmentService.NotGranted not) {
-            return shell.refuse(shell.say(not.code(), not.argument()));
+            return consolePageContext.refuse(consolePageContext.say(not.code(), not.argument()));
         }
         AllotmentService.Granted granted = (AllotmentService.Granted) outcome;
-        return shell.go("parts", "part.granted", granted.granted(), granted.drawn());
+        return consolePageContext.go("parts", "part.granted", granted.granted(), granted.drawn());
     }
 
     public String getParty() {

@@ -8,7 +8,7 @@ import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
 import com.jitrace.app.web.console.goods.PlaceField;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -31,7 +31,7 @@ public class AssemblePage {
             Pattern.compile("(.{0,99}\\S)\\s+([0-9][0-9.,]*(?: ?[A-Za-z]{1,2}[2²]?)?)");
 
     private final AssemblyService assemblyService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final MovementResultMessages movementResultMessages;
     private final PlaceField placeField;
     private String words = "";
@@ -45,11 +45,11 @@ public class AssemblePage {
     @Inject
     AssemblePage(
             AssemblyService assemblyService,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             MovementResultMessages movementResultMessages,
             PlaceField placeField) {
         this.assemblyService = assemblyService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
         this.movementResultMessages = movementResultMessages;
         this.placeField = placeField;
     }
@@ -80,7 +80,7 @@ public class AssemblePage {
     /** Records the scanned parts as scrapped. */
     public @Nullable String scrap() {
         return words.isBlank()
-                ? shell.refuseAt("why", shell.say("receiving.words"))
+                ? consolePageContext.refuseAt("why", consolePageContext.say("receiving.words"))
                 : record("destroy", scanned -> assemblyService.scrap(scanned.parts(), words, place.where()));
     }
 
@@ -114,7 +114,7 @@ public class AssemblePage {
             Matcher words =
                     LOT_AND_AMOUNT.matcher(SpellingNormaliser.plain(line).strip());
             if (!words.matches()) {
-                shell.refuse(shell.say("assembly.counted-line", line.trim()));
+                consolePageContext.refuse(consolePageContext.say("assembly.counted-line", line.trim()));
                 return Optional.empty();
             }
             amounts.add(AssemblyRecorder.Amount.of(words.group(1), words.group(2)));
@@ -153,7 +153,7 @@ public class AssemblePage {
                 ? List.of()
                 : built.refusals().stream()
                         .map(refusal -> new Fault(
-                                shell.items(assemblyService.name(refusal.subject())), refusal.sentence(shell.text())))
+                                consolePageContext.items(assemblyService.name(refusal.subject())), refusal.sentence(consolePageContext.text())))
                         .toList();
     }
 

@@ -3,8 +3,8 @@ package com.jitrace.app.web.console.manufacturer;
 import com.jitrace.app.supply.assembly.BillOfMaterialService;
 import com.jitrace.app.supply.assembly.BillOfMaterialView;
 import com.jitrace.app.supply.part.TracingMode;
-import com.jitrace.app.web.console.insight.TraceNames;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.insight.DisplayNameLookup;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -22,8 +22,8 @@ public class BillPage {
     private static final int FURTHER_LINES = 5;
 
     private final BillOfMaterialService billOfMaterialService;
-    private final TraceNames names;
-    private final Shell shell;
+    private final DisplayNameLookup displayNameLookup;
+    private final ConsolePageContext consolePageContext;
     private String product = "";
     private final BillLineForm first = new BillLineForm();
     private final List<BillLineForm> further =
@@ -32,10 +32,10 @@ public class BillPage {
     private @Nullable Optional<BillOfMaterialView> bill;
 
     @Inject
-    BillPage(BillOfMaterialService billOfMaterialService, TraceNames names, Shell shell) {
+    BillPage(BillOfMaterialService billOfMaterialService, DisplayNameLookup displayNameLookup, ConsolePageContext consolePageContext) {
         this.billOfMaterialService = billOfMaterialService;
-        this.names = names;
-        this.shell = shell;
+        this.displayNameLookup = displayNameLookup;
+        this.consolePageContext = consolePageContext;
     }
 
     /**
@@ -47,7 +47,7 @@ public class BillPage {
 
     @PostConstruct
     void begin() {
-        product = shell.parameter("product");
+        product = consolePageContext.parameter("product");
     }
 
     private Optional<BillOfMaterialView> bill() {
@@ -66,16 +66,16 @@ public class BillPage {
     }
 
     public String name() {
-        return names.product(product);
+        return displayNameLookup.product(product);
     }
 
     public List<Row> rows() {
         return bill().map(BillOfMaterialView::lines).orElse(List.of()).stream()
                 .map(line -> new Row(
                         line.part(),
-                        names.product(line.part()),
+                        displayNameLookup.product(line.part()),
                         line.written(),
-                        shell.say("tracing." + line.tracing().name()),
+                        consolePageContext.say("tracing." + line.tracing().name()),
                         line.tracing() != TracingMode.NONE,
                         line.shown()))
                 .toList();
@@ -94,7 +94,7 @@ public class BillPage {
                 .toList()) {
             Optional<BillOfMaterialView.Line> line = form.line(billOfMaterialService.unit(form.getPart()), shown);
             if (line.isEmpty()) {
-                return shell.refuse(shell.say("material.amount-form"));
+                return consolePageContext.refuse(consolePageContext.say("material.amount-form"));
             }
             added.add(line.get());
         }
@@ -125,9 +125,9 @@ public class BillPage {
     private @Nullable String save(List<BillOfMaterialView.Line> lines) {
         BillOfMaterialService.Saving saving = billOfMaterialService.save(product, lines);
         if (saving instanceof BillOfMaterialService.NotSaved not) {
-            return shell.refuse(shell.say(not.code()));
+            return consolePageContext.refuse(consolePageContext.say(not.code()));
         }
-        return shell.go(
+        return consolePageContext.go(
                         "bill",
                         "bill.saved",
                         ((BillOfMaterialService.Saved) saving).bill().version()) + "&product=" + product;

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.console.manufacturer;
 
-import com.jitrace.app.goods.movement.MovementRuling;
+import com.jitrace.app.goods.movement.MovementRuleResult;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.supply.assembly.FinalCheckService;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -18,27 +18,27 @@ import org.jspecify.annotations.Nullable;
 public class FinalCheckBean {
     private final FinalCheckService finalCheckService;
     private final MovementResultMessages movementResultMessages;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private String checked = "";
     private String words = "";
 
     @Inject
-    FinalCheckBean(FinalCheckService finalCheckService, MovementResultMessages movementResultMessages, Shell shell) {
+    FinalCheckBean(FinalCheckService finalCheckService, MovementResultMessages movementResultMessages, ConsolePageContext consolePageContext) {
         this.finalCheckService = finalCheckService;
         this.movementResultMessages = movementResultMessages;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** Records the final check of built items. */
     public @Nullable String release() {
         List<String> codes = GoodsSelection.Codes.of(checked).typed();
-        MovementRuling ruling = finalCheckService.release(codes, words);
+        MovementRuleResult ruling = finalCheckService.release(codes, words);
         if (!ruling.refusals().isEmpty()) {
             return movementResultMessages.tell(
                     "assemble", "release", new RecordingResult.NotRecorded(ruling.refusals()));
         }
         movementResultMessages.warnOf(ruling.findings());
-        return shell.go("assemble", "assembly.checked");
+        return consolePageContext.go("assemble", "assembly.checked");
     }
 
     public String getChecked() {

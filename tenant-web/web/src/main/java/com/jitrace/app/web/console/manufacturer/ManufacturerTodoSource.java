@@ -8,7 +8,7 @@ import com.jitrace.app.supply.quality.QualityNotice;
 import com.jitrace.app.supply.quality.QualityNoticeViewService;
 import com.jitrace.app.supply.receiving.WaitingPartQueries;
 import com.jitrace.app.supply.receiving.WaitingScanService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.Dependent;
@@ -25,7 +25,7 @@ class ManufacturerTodoSource implements TodoSource {
     private final PartOrderService partOrderService;
     private final QualityNoticeViewService qualityNoticeViewService;
     private final WaitingScanService waitingScans;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     ManufacturerTodoSource(
@@ -33,12 +33,12 @@ class ManufacturerTodoSource implements TodoSource {
             PartOrderService partOrderService,
             QualityNoticeViewService qualityNoticeViewService,
             WaitingScanService waitingScans,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.waitingScans = waitingScans;
         this.waitingPartQueries = waitingPartQueries;
         this.partOrderService = partOrderService;
         this.qualityNoticeViewService = qualityNoticeViewService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @Override
@@ -66,7 +66,7 @@ class ManufacturerTodoSource implements TodoSource {
 
     private void add(List<Todo> all, String what, long count, String link, boolean urgent) {
         if (count > 0) {
-            all.add(new Todo(shell.say("purchasing.home." + what, count), link, urgent));
+            all.add(new Todo(consolePageContext.say("purchasing.home." + what, count), link, urgent));
         }
     }
 }

@@ -8,8 +8,8 @@ import com.jitrace.app.supply.assembly.AssemblyService;
 import com.jitrace.app.supply.assembly.MaterialService;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
-import com.jitrace.app.web.console.insight.TraceNames;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.insight.DisplayNameLookup;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.chain.entry.Stock;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -37,8 +37,8 @@ public class MaterialsPage {
     private final AssemblyService assemblyService;
     private final MaterialService materialService;
     private final MovementResultMessages movementResultMessages;
-    private final TraceNames names;
-    private final Shell shell;
+    private final DisplayNameLookup displayNameLookup;
+    private final ConsolePageContext consolePageContext;
     private final Clock clock;
 
     @Inject
@@ -46,26 +46,26 @@ public class MaterialsPage {
             AssemblyService assemblyService,
             MaterialService materialService,
             MovementResultMessages movementResultMessages,
-            TraceNames names,
-            Shell shell,
+            DisplayNameLookup displayNameLookup,
+            ConsolePageContext consolePageContext,
             Clock clock) {
         this.assemblyService = assemblyService;
         this.materialService = materialService;
         this.movementResultMessages = movementResultMessages;
-        this.names = names;
-        this.shell = shell;
+        this.displayNameLookup = displayNameLookup;
+        this.consolePageContext = consolePageContext;
         this.clock = clock;
     }
 
     /** Of each material, the lot that expires first comes first. */
     public List<StockedLot> rows() {
         if (rows == null) {
-            LocalDate today = LocalDate.ofInstant(clock.instant(), shell.zone());
+            LocalDate today = LocalDate.ofInstant(clock.instant(), consolePageContext.zone());
             rows = assemblyService.stock().stream()
                     .filter(one -> !one.label().isEmpty())
                     .map(one -> new StockedLot(
                             one.lot(),
-                            names.product(one.productId()),
+                            displayNameLookup.product(one.productId()),
                             one.label(),
                             one.unit().written(one.quantity()),
                             LotDates.text(one.days().expires()),
@@ -94,7 +94,7 @@ public class MaterialsPage {
                 .anyMatch(one -> one.productId().equals(product)
                         && one.label().equalsIgnoreCase(LotRepository.tidy(lot))
                         && one.unit().read(amount).orElse(0L) <= one.quantity());
-        return enough ? book(Stock.Flow.OUT) : shell.refuseAt("amount", shell.say("assembly.stock"));
+        return enough ? book(Stock.Flow.OUT) : consolePageContext.refuseAt("amount", consolePageContext.say("assembly.stock"));
     }
 
     private @Nullable String book(Stock.Flow way) {
@@ -111,8 +111,8 @@ public class MaterialsPage {
     public @Nullable String saveUnit() {
         List<FieldFault> faults = materialService.setUnit(product, unit);
         return faults.isEmpty()
-                ? shell.go("materials", "material.unit-saved")
-                : shell.refuseAt(faults.getFirst().field(), faults.getFirst().in(shell.text()));
+                ? consolePageContext.go("materials", "material.unit-saved")
+                : consolePageContext.refuseAt(faults.getFirst().field(), faults.getFirst().in(consolePageContext.text()));
     }
 
     public String getProduct() {

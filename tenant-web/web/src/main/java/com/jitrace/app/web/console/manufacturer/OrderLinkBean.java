@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.manufacturer;
 
 import com.jitrace.app.supply.purchasing.OrderLinkService;
 import com.jitrace.app.supply.purchasing.PartOrder;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -13,20 +13,20 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class OrderLinkBean {
     private final OrderLinkService links;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private String link = "";
 
     @Inject
-    OrderLinkBean(OrderLinkService links, Shell shell) {
+    OrderLinkBean(OrderLinkService links, ConsolePageContext consolePageContext) {
         this.links = links;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public @Nullable String create(PartOrder.Key order) {
         link = links.create(order)
-                .map(made -> shell.site() + made.path().reveal())
+                .map(made -> consolePageContext.site() + made.path().reveal())
                 .orElse("");
-        return link.isEmpty() ? shell.refuse(shell.say("sheet.no-link")) : null;
+        return link.isEmpty() ? consolePageContext.refuse(consolePageContext.say("sheet.no-link")) : null;
     }
 
     /** Shown only in this answer. */

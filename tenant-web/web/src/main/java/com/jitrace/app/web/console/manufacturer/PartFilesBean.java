@@ -6,7 +6,7 @@ import com.jitrace.app.supply.part.SpecificationService;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationDocument;
 import com.jitrace.app.web.console.input.UploadedFormFile;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.model.SelectItem;
 import jakarta.inject.Inject;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public class PartFilesBean {
     private final SpecificationService specificationService;
     private final PartFileService partFileService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     private String title = "";
     private String kind = SpecificationDocument.Kind.DRAWING.name();
@@ -35,10 +35,10 @@ public class PartFilesBean {
     private @Nullable List<Row> rows;
 
     @Inject
-    PartFilesBean(SpecificationService specificationService, PartFileService partFileService, Shell shell) {
+    PartFilesBean(SpecificationService specificationService, PartFileService partFileService, ConsolePageContext consolePageContext) {
         this.specificationService = specificationService;
         this.partFileService = partFileService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /**
@@ -50,7 +50,7 @@ public class PartFilesBean {
 
     private Optional<SpecificationService.Row> row() {
         if (row == null) {
-            row = specificationService.find(shell.parameter("id"));
+            row = specificationService.find(consolePageContext.parameter("id"));
         }
         return row;
     }
@@ -78,7 +78,7 @@ public class PartFilesBean {
             rows = attachments().stream()
                     .map(one -> new Row(
                             one.title(),
-                            shell.say("part.file." + one.kind().name()),
+                            consolePageContext.say("part.file." + one.kind().name()),
                             one.sha256(),
                             partFileService.find(one.sha256()).isPresent()
                                     ? "/console/partfile?hash=" + one.sha256()
@@ -90,7 +90,7 @@ public class PartFilesBean {
 
     public List<SelectItem> kinds() {
         return Arrays.stream(SpecificationDocument.Kind.values())
-                .map(one -> new SelectItem(one.name(), shell.say("part.file." + one.name())))
+                .map(one -> new SelectItem(one.name(), consolePageContext.say("part.file." + one.name())))
                 .toList();
     }
 
@@ -98,19 +98,19 @@ public class PartFilesBean {
     public @Nullable String add() {
         UploadedFormFile chosen = file;
         if (chosen == null || chosen.getSize() == 0) {
-            return shell.refuse(shell.say("product.no-file"));
+            return consolePageContext.refuse(consolePageContext.say("product.no-file"));
         } else if (title.isBlank() || title.length() > SpecificationDocument.TITLE_CHARACTERS_MAX) {
-            return shell.refuse(shell.say("part.file-title-bad", SpecificationDocument.TITLE_CHARACTERS_MAX));
+            return consolePageContext.refuse(consolePageContext.say("part.file-title-bad", SpecificationDocument.TITLE_CHARACTERS_MAX));
         } else if (attachments().size() >= Specification.ATTACHMENTS_MAX) {
-            return shell.refuse(shell.say("part.files-many", Specification.ATTACHMENTS_MAX));
+            return consolePageContext.refuse(consolePageContext.say("part.files-many", Specification.ATTACHMENTS_MAX));
         }
         MediaUploadService.Taking outcome = take(chosen);
         if (outcome instanceof MediaUploadService.NotTaken why) {
-            return shell.refuse(shell.say(why.reason(), why.megabytesMax()));
+            return consolePageContext.refuse(consolePageContext.say(why.reason(), why.megabytesMax()));
         }
         String hash = ((MediaUploadService.Taken) outcome).hash();
         if (attachments().stream().anyMatch(one -> one.sha256().equals(hash))) {
-            return shell.refuse(shell.say("product.file-twice"));
+            return consolePageContext.refuse(consolePageContext.say("product.file-twice"));
         }
         List<SpecificationDocument> next = new ArrayList<>(attachments());
         next.add(new SpecificationDocument(
@@ -136,14 +136,14 @@ public class PartFilesBean {
     private @Nullable String save(List<SpecificationDocument> next) {
         Optional<SpecificationService.Row> found = row();
         if (found.isEmpty()) {
-            return shell.refuse(shell.say("part.unknown"));
+            return consolePageContext.refuse(consolePageContext.say("part.unknown"));
         }
         Specification now = found.get().specification().specification();
         SpecificationService.Outcome outcome = specificationService.specify(
                 getId(), found.get().number().tracing(), new Specification(now.characteristics(), next));
         return outcome instanceof SpecificationService.Specified specified
-                ? shell.go("parts", "part.specified", specified.version()) + "&id=" + getId()
-                : shell.refuse(shell.say("part.unknown"));
+                ? consolePageContext.go("parts", "part.specified", specified.version()) + "&id=" + getId()
+                : consolePageContext.refuse(consolePageContext.say("part.unknown"));
     }
 
     public String getTitle() {

@@ -4,7 +4,7 @@ import com.jitrace.app.supply.part.AllotmentService;
 import com.jitrace.app.supply.purchasing.PartOrder;
 import com.jitrace.app.supply.purchasing.PartOrderService;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.model.SelectItem;
 import jakarta.inject.Inject;
@@ -29,18 +29,18 @@ public class PartOrdersBean {
     private final PartOrderService partOrderService;
     private final AllotmentService allotmentService;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     PartOrdersBean(
             PartOrderService partOrderService,
             AllotmentService allotmentService,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.partOrderService = partOrderService;
         this.allotmentService = allotmentService;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public boolean isSuppliersSide() {
@@ -106,8 +106,8 @@ public class PartOrdersBean {
 
     private @Nullable String tell(PartOrderService.Outcome outcome, String done) {
         return outcome == PartOrderService.Outcome.DONE
-                ? shell.go(pageAddress.page(), done)
-                : shell.refuse(shell.say("purchasing.not." + outcome));
+                ? consolePageContext.go(pageAddress.page(), done)
+                : consolePageContext.refuse(consolePageContext.say("purchasing.not." + outcome));
     }
 
     public String getSupply() {

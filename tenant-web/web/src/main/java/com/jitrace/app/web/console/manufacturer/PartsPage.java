@@ -9,7 +9,7 @@ import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationText;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.web.console.insight.ProductList;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.model.SelectItem;
@@ -27,7 +27,7 @@ public class PartsPage {
     private final SpecificationService specificationService;
     private final ProductList catalogue;
     private final InternalProductService internalProducts;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private String newName = "";
     private String newSku = "";
 
@@ -41,17 +41,17 @@ public class PartsPage {
             SpecificationService specificationService,
             ProductList catalogue,
             InternalProductService internalProducts,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.internalProducts = internalProducts;
         this.specificationService = specificationService;
         this.catalogue = catalogue;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** Fills the form with the part number in the address. */
     @PostConstruct
     void begin() {
-        specificationService.find(shell.parameter("id")).ifPresent(row -> {
+        specificationService.find(consolePageContext.parameter("id")).ifPresent(row -> {
             product = row.product().id();
             tracing = row.number().tracing().name();
             characteristics =
@@ -74,7 +74,7 @@ public class PartsPage {
 
     public List<SelectItem> tracings() {
         return Arrays.stream(TracingMode.values())
-                .map(one -> new SelectItem(one.name(), shell.say("part.tracing." + one.name())))
+                .map(one -> new SelectItem(one.name(), consolePageContext.say("part.tracing." + one.name())))
                 .toList();
     }
 
@@ -88,27 +88,27 @@ public class PartsPage {
     public @Nullable String specify() {
         SpecificationText.Reading reading = SpecificationText.read(characteristics);
         if (reading instanceof SpecificationText.Unread unread) {
-            return shell.refuse(shell.say("part.line-unread", unread.line()));
+            return consolePageContext.refuse(consolePageContext.say("part.line-unread", unread.line()));
         }
         Optional<TracingMode> chosen = TracingMode.named(tracing);
         Optional<Specification> specification = specification((SpecificationText.Read) reading);
         if (chosen.isEmpty() || specification.isEmpty()) {
-            return shell.refuse(shell.say("part.specification-bad"));
+            return consolePageContext.refuse(consolePageContext.say("part.specification-bad"));
         }
         if (product.isEmpty() == newName.isBlank()) {
-            return shell.refuse(shell.say("part.product-or-name"));
+            return consolePageContext.refuse(consolePageContext.say("part.product-or-name"));
         } else if (product.isEmpty()) {
             switch (internalProducts.create(newName, newSku)) {
                 case SaveResult.Stored stored -> product = stored.ids().getFirst();
                 case SaveResult.NotStored not -> {
-                    return shell.refuse(not.faults().getFirst().in(shell.text()));
+                    return consolePageContext.refuse(not.faults().getFirst().in(consolePageContext.text()));
                 }
             }
         }
         SpecificationService.Outcome outcome = specificationService.specify(product, chosen.get(), specification.get());
         return outcome instanceof SpecificationService.Specified specified
-                ? shell.go("parts", "part.specified", specified.version())
-                : shell.refuse(shell.say("part.unknown"));
+                ? consolePageContext.go("parts", "part.specified", specified.version())
+                : consolePageContext.refuse(consolePageContext.say("part.unknown"));
     }
 
     /** The typed characteristics with the documents of the present version, which this form does not change. */

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.manufacturer;
 
 import com.jitrace.app.supply.registration.SupplierSheetService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class SupplierSheetList {
     private final SupplierSheetService sheets;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable List<SupplierSheetService.ListedSheet> rows;
 
     @Inject
-    SupplierSheetList(SupplierSheetService sheets, Shell shell) {
+    SupplierSheetList(SupplierSheetService sheets, ConsolePageContext consolePageContext) {
         this.sheets = sheets;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public List<SupplierSheetService.ListedSheet> rows() {
@@ -32,6 +32,6 @@ public class SupplierSheetList {
     public String sender(SupplierSheetService.ListedSheet row) {
         return row.sheet().orderNumber().isEmpty()
                 ? row.sheet().enteredBy()
-                : shell.say("sheet.by-link", row.sheet().orderNumber());
+                : consolePageContext.say("sheet.by-link", row.sheet().orderNumber());
     }
 }

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.market;
 
 import com.jitrace.app.goods.arrival.DeliveryConfirmationService;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 public class DeliveryConfirmationBean {
     private final DeliveryConfirmationService deliveryConfirmationService;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     DeliveryConfirmationBean(
-            DeliveryConfirmationService deliveryConfirmationService, PageAddress pageAddress, Shell shell) {
+            DeliveryConfirmationService deliveryConfirmationService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.deliveryConfirmationService = deliveryConfirmationService;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** @param row the receiver's party, and optionally a blank and a batch */
@@ -29,8 +29,8 @@ public class DeliveryConfirmationBean {
         String[] parts = (row + " ").split(" ", -1);
         long items = deliveryConfirmationService.confirm(parts[0], parts[1]).orElse(0L);
         return items == 0
-                ? shell.refuse(shell.say("arrival.nothing"))
-                : shell.go(
+                ? consolePageContext.refuse(consolePageContext.say("arrival.nothing"))
+                : consolePageContext.go(
                         pageAddress.page().equals("case") ? "alerts" : pageAddress.again(), "arrival.confirmed", items);
     }
 
@@ -43,6 +43,6 @@ public class DeliveryConfirmationBean {
     }
 
     private @Nullable String after(boolean saved) {
-        return saved ? shell.go(pageAddress.again(), "arrival.saved") : shell.refuse(shell.say("tiers.unknown"));
+        return saved ? consolePageContext.go(pageAddress.again(), "arrival.saved") : consolePageContext.refuse(consolePageContext.say("tiers.unknown"));
     }
 }

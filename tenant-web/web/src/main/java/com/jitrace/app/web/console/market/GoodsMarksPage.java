@@ -5,7 +5,7 @@ import com.jitrace.app.goods.mark.GoodsMarkService;
 import com.jitrace.app.goods.mark.MarkTargetInput;
 import com.jitrace.app.goods.mark.MarkedGoods;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -27,13 +27,13 @@ public class GoodsMarksPage {
 
     private final GoodsMarkService goodsMarkService;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    GoodsMarksPage(GoodsMarkService goodsMarkService, PageAddress pageAddress, Shell shell) {
+    GoodsMarksPage(GoodsMarkService goodsMarkService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.goodsMarkService = goodsMarkService;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
@@ -60,24 +60,24 @@ public class GoodsMarksPage {
 
     public @Nullable String save() {
         if (!marks().contains(mark) || !kinds().contains(namedBy)) {
-            return shell.refuseAt("mark", shell.say("goods-mark.no-mark"));
+            return consolePageContext.refuseAt("mark", consolePageContext.say("goods-mark.no-mark"));
         }
         return switch (goodsMarkService.mark(
                 new MarkTargetInput(MarkTargetInput.Kind.valueOf(namedBy), goods),
                 GoodsMarkKind.valueOf(mark),
                 words)) {
             case GoodsMarkService.Marked marked ->
-                shell.go(
+                consolePageContext.go(
                         "marks?page=1",
                         marked.id().isPresent() ? "goods-mark.saved" : "goods-mark.lifted",
                         marked.items(),
                         marked.sold());
             case GoodsMarkService.NotMarked not -> {
                 not.refusals()
-                        .forEach(refusal -> shell.refuseAt(
+                        .forEach(refusal -> consolePageContext.refuseAt(
                                 "goods",
                                 (refusal.subject().isEmpty() ? "" : refusal.subject() + ": ")
-                                        + refusal.sentence(shell.text())));
+                                        + refusal.sentence(consolePageContext.text())));
                 yield null;
             }
         };
@@ -85,8 +85,8 @@ public class GoodsMarksPage {
 
     public @Nullable String lift(String id) {
         return id.matches("[0-9]{1,18}") && goodsMarkService.lift(Long.parseLong(id))
-                ? shell.go("marks", "goods-mark.lifted", 0)
-                : shell.refuse(shell.say("goods-mark.gone"));
+                ? consolePageContext.go("marks", "goods-mark.lifted", 0)
+                : consolePageContext.refuse(consolePageContext.say("goods-mark.gone"));
     }
 
     public String getMark() {

@@ -1,12 +1,12 @@
 package com.jitrace.app.web.console.market;
 
 import com.jitrace.app.channel.inspection.SellerInspectionService;
-import com.jitrace.app.channel.inspection.SellerVisit;
+import com.jitrace.app.channel.inspection.SellerInspection;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -25,16 +25,16 @@ public class TestPurchaseBean {
 
     private final SellerInspectionService sellerInspectionService;
     private final MovementResultMessages movementResultMessages;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     TestPurchaseBean(
             SellerInspectionService sellerInspectionService,
             MovementResultMessages movementResultMessages,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.sellerInspectionService = sellerInspectionService;
         this.movementResultMessages = movementResultMessages;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public @Nullable String open() {
@@ -42,15 +42,15 @@ public class TestPurchaseBean {
             return movementResultMessages.noPlace(place);
         }
         Optional<PlaceInput> where = place.where();
-        return switch (sellerInspectionService.record(new SellerVisit(
+        return switch (sellerInspectionService.record(new SellerInspection(
                 true,
                 seller,
                 where.map(PlaceInput::region).orElse(""),
                 where.map(PlaceInput::city).orElse(""),
                 GoodsSelection.Codes.of(codes).typed(),
                 words))) {
-            case SellerInspectionService.Opened opened -> shell.go("case?id=" + opened.alert(), "visit.opened");
-            case SellerInspectionService.NotOpened not -> shell.refuse(shell.say(not.key()));
+            case SellerInspectionService.Opened opened -> consolePageContext.go("case?id=" + opened.alert(), "visit.opened");
+            case SellerInspectionService.NotOpened not -> consolePageContext.refuse(consolePageContext.say(not.key()));
         };
     }
 

@@ -5,7 +5,7 @@ import com.jitrace.app.governance.ApplicationDecisionService;
 import com.jitrace.app.governance.BrandApplication;
 import com.jitrace.app.governance.BrandRequest;
 import com.jitrace.app.governance.ProposalService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -22,7 +22,7 @@ public class ApplicationsPage {
     private static final int DAYS_MAX = 3650;
     private final ApplicationDecisionService applicationDecisionService;
     private final Clock clock;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable List<Row> all;
     private String chosen = "";
     private @Nullable Long codes;
@@ -34,10 +34,10 @@ public class ApplicationsPage {
 
     @Inject
     @SuppressWarnings("NullAway.Init")
-    ApplicationsPage(ApplicationDecisionService applicationDecisionService, Clock clock, Shell shell) {
+    ApplicationsPage(ApplicationDecisionService applicationDecisionService, Clock clock, ConsolePageContext consolePageContext) {
         this.applicationDecisionService = applicationDecisionService;
         this.clock = clock;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /**
@@ -74,8 +74,8 @@ public class ApplicationsPage {
 
     private Row row(BrandApplication a) {
         String proof = a.provedAt() > 0
-                ? shell.say("applications.proved." + a.provedBy(), shell.minute(a.provedAt()))
-                : shell.say(a.checkedAt() > 0 ? "applications.not-proved" : "applications.not-checked");
+                ? consolePageContext.say("applications.proved." + a.provedBy(), consolePageContext.minute(a.provedAt()))
+                : consolePageContext.say(a.checkedAt() > 0 ? "applications.not-proved" : "applications.not-checked");
         return new Row(
                 a.id(),
                 a.reference(),
@@ -90,13 +90,13 @@ public class ApplicationsPage {
                 proof,
                 a.provedAt() > 0,
                 a.state() == BrandApplication.State.PROPOSED ? signed(a.proposal()) : "",
-                shell.minute(a.createdAt()));
+                consolePageContext.minute(a.createdAt()));
     }
 
     private String signed(String proposal) {
         return proposalService
                 .find(proposal)
-                .map(view -> shell.say(
+                .map(view -> consolePageContext.say(
                         "proposals.signed", view.signedBy().size(), view.needed(), String.join(", ", view.signedBy())))
                 .orElse("");
     }
@@ -104,18 +104,18 @@ public class ApplicationsPage {
     public @Nullable String check(String id) {
         Optional<BrandApplication> found = applicationDecisionService.check(id);
         if (found.isEmpty()) {
-            return shell.refuse(shell.say("applications.unknown"));
+            return consolePageContext.refuse(consolePageContext.say("applications.unknown"));
         }
         return found.get().provedAt() > 0
-                ? shell.go(
+                ? consolePageContext.go(
                         "applications", "applications.proof-found", found.get().domain())
-                : shell.refuse(shell.say("applications.no-proof"));
+                : consolePageContext.refuse(consolePageContext.say("applications.no-proof"));
     }
 
     public @Nullable String propose() {
         long granted = codes == null ? asked() : codes;
         if (granted < 1 || granted > BrandRequest.CODES_MAX || days < 1 || days > DAYS_MAX) {
-            return shell.refuse(shell.say("organisations.grant-bad", BrandRequest.CODES_MAX, DAYS_MAX));
+            return consolePageContext.refuse(consolePageContext.say("organisations.grant-bad", BrandRequest.CODES_MAX, DAYS_MAX));
         }
         ProposalService.Outcome outcome = applicationDecisionService.propose(
                 chosen,
@@ -123,14 +123,14 @@ public class ApplicationsPage {
                         granted, clock.millis() + Duration.ofDays(days).toMillis()),
                 licenceSeen);
         return outcome instanceof ProposalService.NotTaken not
-                ? shell.refuse(shell.say(not.code()))
-                : shell.go("proposals", "proposals.made");
+                ? consolePageContext.refuse(consolePageContext.say(not.code()))
+                : consolePageContext.go("proposals", "proposals.made");
     }
 
     public @Nullable String decline(String id) {
         return applicationDecisionService.decline(id)
-                ? shell.go("applications", "applications.declined")
-                : shell.refuse(shell.say("applications.not-open"));
+                ? consolePageContext.go("applications", "applications.declined")
+                : consolePageContext.refuse(consolePageContext.say("applications.not-open"));
     }
 
     public boolean isLicenceSeen() {
@@ -146,7 +146,7 @@ public class ApplicationsPage {
         if (!chosen.isEmpty()) {
             return chosen;
         }
-        String named = shell.parameter("chosen");
+        String named = consolePageContext.parameter("chosen");
         return open().stream()
                 .map(Row::id)
                 .filter(id -> id.equals(named) || open().size() == 1)

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.operator;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import com.jitrace.chain.gateway.ChainGateway;
@@ -16,13 +16,13 @@ import java.util.List;
 class ChainRulesTodoSource implements TodoSource {
     private final ChainRulesVersion rules;
     private final ChainGateway chain;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    ChainRulesTodoSource(ChainRulesVersion rules, ChainGateway chain, Shell shell) {
+    ChainRulesTodoSource(ChainRulesVersion rules, ChainGateway chain, ConsolePageContext consolePageContext) {
         this.rules = rules;
         this.chain = chain;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @Override
@@ -30,7 +30,7 @@ class ChainRulesTodoSource implements TodoSource {
         return rules
                 .laggingNodes(chain.rulesOfPeers())
                 .filter(any -> who.has(Role.OPERATOR))
-                .map(nodes -> shell.say(
+                .map(nodes -> consolePageContext.say(
                         nodes.isEmpty() ? "operating.raise-rules" : "operating.nodes-lag",
                         ChainRulesVersion.NEWEST.version(),
                         String.join(", ", nodes)))

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.operator;
 
 import com.jitrace.app.governance.AdmissionService;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -21,27 +21,27 @@ public class LicenceBean {
     private final OrganisationsPage organisations;
     private final AdmissionService admissionService;
     private final Clock clock;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private String brand = "";
     private long codes = 10_000;
     private int days = 365;
 
     @Inject
-    LicenceBean(OrganisationsPage organisations, AdmissionService admissionService, Clock clock, Shell shell) {
+    LicenceBean(OrganisationsPage organisations, AdmissionService admissionService, Clock clock, ConsolePageContext consolePageContext) {
         this.organisations = organisations;
         this.admissionService = admissionService;
         this.clock = clock;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public @Nullable String grant() {
         Optional<OrganisationId> to = OrganisationsPage.chosen(organisations.brands(), brand);
         if (to.isEmpty() || codes < 1 || codes > CODES_MAX || days < 1 || days > DAYS_MAX) {
-            return shell.refuse(shell.say("organisations.grant-bad", CODES_MAX, DAYS_MAX));
+            return consolePageContext.refuse(consolePageContext.say("organisations.grant-bad", CODES_MAX, DAYS_MAX));
         }
         long until = clock.millis() + Duration.ofDays(days).toMillis();
         admissionService.grantLicence(to.get(), new AdmissionService.Grant(codes, until));
-        return shell.go("proposals", "proposals.made");
+        return consolePageContext.go("proposals", "proposals.made");
     }
 
     public long getCodes() {

@@ -4,7 +4,7 @@ import com.jitrace.app.governance.EquivocationReportService;
 import com.jitrace.app.governance.ProposalService;
 import com.jitrace.app.governance.ValidatorChangeService;
 import com.jitrace.app.sync.chainstatus.NetworkStatusService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.chain.gateway.NetworkState;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -25,7 +25,7 @@ public class NetworkPage {
     private final NetworkStatusService networkStatusService;
     private final EquivocationReportService equivocationReportService;
     private final ValidatorChangeService validatorChangeService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable NetworkState seen;
     private String key = "";
 
@@ -34,11 +34,11 @@ public class NetworkPage {
             NetworkStatusService networkStatusService,
             EquivocationReportService equivocationReportService,
             ValidatorChangeService validatorChangeService,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.networkStatusService = networkStatusService;
         this.equivocationReportService = equivocationReportService;
         this.validatorChangeService = validatorChangeService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public record Fact(String id, String label, String value) {}
@@ -57,14 +57,14 @@ public class NetworkPage {
     public String promise() {
         int n = state().validators().size();
         if (n == 1) {
-            return shell.say("network.one");
+            return consolePageContext.say("network.one");
         }
-        return shell.say("network.quorum", n, state().faulty(), state().quorum());
+        return consolePageContext.say("network.quorum", n, state().faulty(), state().quorum());
     }
 
     /** Why no blocks become final; "" while they do. */
     public String standstill() {
-        return state().standstill().map(shell::sentence).orElse("");
+        return state().standstill().map(consolePageContext::sentence).orElse("");
     }
 
     /** Why this node has halted; "" while it votes. */
@@ -75,7 +75,7 @@ public class NetworkPage {
     public List<Fact> facts() {
         NetworkState now = state();
         return List.of(
-                fact("self", now.self() + (now.validating() ? "" : " " + shell.say("network.follows"))),
+                fact("self", now.self() + (now.validating() ? "" : " " + consolePageContext.say("network.follows"))),
                 fact("chain", now.chainId()),
                 fact("height", String.valueOf(now.height())),
                 fact("size", String.valueOf(now.size())),
@@ -83,12 +83,12 @@ public class NetworkPage {
                 fact(
                         "finality",
                         now.finality()
-                                .map(f -> shell.say("network.median", span(Optional.of(f.medianMillis())), f.blocks()))
+                                .map(f -> consolePageContext.say("network.median", span(Optional.of(f.medianMillis())), f.blocks()))
                                 .orElse(NOTHING)),
                 fact("checkpoint", span(now.checkpointAgeMillis())),
                 fact(
                         "pool",
-                        shell.say(
+                        consolePageContext.say(
                                 "network.waiting",
                                 now.pool().batches(),
                                 mebibytes(now.pool().bytes()),
@@ -97,18 +97,18 @@ public class NetworkPage {
                         "disk",
                         now.disk()
                                 .map(d ->
-                                        shell.say("network.free", mebibytes(d.freeBytes()), mebibytes(d.totalBytes())))
+                                        consolePageContext.say("network.free", mebibytes(d.freeBytes()), mebibytes(d.totalBytes())))
                                 .orElse(NOTHING)));
     }
 
     private Fact fact(String id, String value) {
-        return new Fact(id, shell.say("network." + id), value);
+        return new Fact(id, consolePageContext.say("network." + id), value);
     }
 
     private String span(Optional<Long> millis) {
         return millis.map(m -> m < SHOWN_AS_MILLIS_MAX
-                        ? shell.say("network.millis", m)
-                        : shell.say("network.seconds", m / MILLIS_A_SECOND))
+                        ? consolePageContext.say("network.millis", m)
+                        : consolePageContext.say("network.seconds", m / MILLIS_A_SECOND))
                 .orElse(NOTHING);
     }
 
@@ -122,7 +122,7 @@ public class NetworkPage {
                         v.name(),
                         v.keyHash(),
                         v.heard(),
-                        shell.say(v.self() ? "network.this" : v.heard() ? "network.heard" : "network.silent"),
+                        consolePageContext.say(v.self() ? "network.this" : v.heard() ? "network.heard" : "network.silent"),
                         span(v.heardMillis()),
                         v.height().map(String::valueOf).orElse(NOTHING)))
                 .toList();
@@ -154,8 +154,8 @@ public class NetworkPage {
 
     private @Nullable String told(ProposalService.Outcome outcome) {
         return outcome instanceof ProposalService.NotTaken not
-                ? shell.refuse(shell.say(not.code()))
-                : shell.go("proposals", "proposals.made");
+                ? consolePageContext.refuse(consolePageContext.say(not.code()))
+                : consolePageContext.go("proposals", "proposals.made");
     }
 
     /** The evidence of validators that signed two different roots for one size. */
@@ -166,7 +166,7 @@ public class NetworkPage {
     /** Sends the evidence against a key to the chain. */
     public @Nullable String accuse(String vkey) {
         return equivocationReportService.accuse(vkey).isPresent()
-                ? shell.go("network", "network.accused")
-                : shell.refuse(shell.say("network.accused-already"));
+                ? consolePageContext.go("network", "network.accused")
+                : consolePageContext.refuse(consolePageContext.say("network.accused-already"));
     }
 }

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.mail.MailWorker;
 import com.jitrace.app.restore.BackupState;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.Dependent;
@@ -21,13 +21,13 @@ class OperatingFaultTodoSource implements TodoSource {
 
     private final BackupState backups;
     private final MailWorker mailWorker;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    OperatingFaultTodoSource(BackupState backups, MailWorker mailWorker, Shell shell) {
+    OperatingFaultTodoSource(BackupState backups, MailWorker mailWorker, ConsolePageContext consolePageContext) {
         this.backups = backups;
         this.mailWorker = mailWorker;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @Override
@@ -38,11 +38,11 @@ class OperatingFaultTodoSource implements TodoSource {
         List<Todo> all = new ArrayList<>();
         backups.fault()
                 .ifPresent(why ->
-                        all.add(new Todo(shell.say("operating.backup-failed", why), "/console/network.xhtml", true)));
+                        all.add(new Todo(consolePageContext.say("operating.backup-failed", why), "/console/network.xhtml", true)));
         MailWorker.Backlog backlog = mailWorker.backlog();
         if (!backlog.fault().isEmpty() && backlog.oldest().compareTo(MAIL_LATE_AFTER) > 0) {
             all.add(new Todo(
-                    shell.say("operating.mail-waits", backlog.letters(), backlog.fault()),
+                    consolePageContext.say("operating.mail-waits", backlog.letters(), backlog.fault()),
                     "/console/mail.xhtml",
                     true));
         }

@@ -6,7 +6,7 @@ import com.jitrace.app.governance.PartnerRequest;
 import com.jitrace.app.governance.UnsignedProposalService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.Dependent;
@@ -23,18 +23,18 @@ public class OperatorTodoSource implements TodoSource {
     private final UnsignedProposalService unsignedProposalService;
     private final ApplicationDecisionService applicationDecisionService;
     private final PartnerInvitationService partnerInvitationService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     OperatorTodoSource(
             UnsignedProposalService unsignedProposalService,
             ApplicationDecisionService applicationDecisionService,
             PartnerInvitationService partnerInvitationService,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.unsignedProposalService = unsignedProposalService;
         this.applicationDecisionService = applicationDecisionService;
         this.partnerInvitationService = partnerInvitationService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @Override
@@ -50,13 +50,13 @@ public class OperatorTodoSource implements TodoSource {
     private Stream<Todo> toSign() {
         return unsignedProposalService.all().stream()
                 .map(one -> new Todo(
-                        shell.say("waiting.sign." + one.kind().name(), one.about()), "/console/proposals.xhtml"));
+                        consolePageContext.say("waiting.sign." + one.kind().name(), one.about()), "/console/proposals.xhtml"));
     }
 
     private Stream<Todo> toJudge() {
         return applicationDecisionService.open().stream()
                 .map(one -> new Todo(
-                        shell.say(
+                        consolePageContext.say(
                                 one.provedAt() > 0 ? "waiting.application-proved" : "waiting.application",
                                 one.displayName()),
                         "/console/applications.xhtml?chosen=" + one.id()));
@@ -66,12 +66,12 @@ public class OperatorTodoSource implements TodoSource {
         return partnerInvitationService.open().stream()
                 .filter(one -> one.state() == PartnerRequest.State.OPEN)
                 .map(one -> new Todo(
-                        shell.say("waiting.partner", one.brand(), one.partner()), "/console/organisations.xhtml"));
+                        consolePageContext.say("waiting.partner", one.brand(), one.partner()), "/console/organisations.xhtml"));
     }
 
     private Stream<Todo> askedFor() {
         return partnerInvitationService.requests().stream()
                 .filter(one -> one.state() != PartnerRequest.State.ADMITTED)
-                .map(one -> new Todo(shell.say("waiting.own-partner", one.partner()), "/console/partners.xhtml"));
+                .map(one -> new Todo(consolePageContext.say("waiting.own-partner", one.partner()), "/console/partners.xhtml"));
     }
 }

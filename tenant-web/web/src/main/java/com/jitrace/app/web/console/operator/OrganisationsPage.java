@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.PasswordResetService;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class OrganisationsPage {
     private final OrganisationDirectory organisationDirectory;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final LicenceOverviewService licenceOverviewService;
     private final PasswordResetService passwordResetService;
     private @Nullable List<Row> all;
@@ -30,11 +30,11 @@ public class OrganisationsPage {
     @Inject
     OrganisationsPage(
             OrganisationDirectory organisationDirectory,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             LicenceOverviewService licenceOverviewService,
             PasswordResetService passwordResetService) {
         this.organisationDirectory = organisationDirectory;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
         this.licenceOverviewService = licenceOverviewService;
         this.passwordResetService = passwordResetService;
     }
@@ -69,11 +69,11 @@ public class OrganisationsPage {
         return new Row(
                 organisation.id().value(),
                 organisationDirectory.hasEnded(organisation.id())
-                        ? shell.say("leaving.has-left", organisation.name())
+                        ? consolePageContext.say("leaving.has-left", organisation.name())
                         : organisation.name(),
                 organisation.kind().name(),
                 organisation.domain(),
-                shell.minute(organisation.createdAt()),
+                consolePageContext.minute(organisation.createdAt()),
                 organisation.kind() == Organisation.Kind.BRAND ? sum.granted() : null,
                 organisation.kind() == Organisation.Kind.BRAND ? sum.left() : null,
                 alone);
@@ -82,16 +82,16 @@ public class OrganisationsPage {
     /** Creates a link with which the only administrator of an organisation can choose a new password. */
     public @Nullable String help(String id) {
         if (all().stream().noneMatch(one -> one.id().equals(id))) {
-            return shell.refuse(shell.say("error.409.text"));
+            return consolePageContext.refuse(consolePageContext.say("error.409.text"));
         }
         PasswordResetService.Help outcome = passwordResetService.helpLastAdministrator(new OrganisationId(id));
         if (outcome instanceof PasswordResetService.Link made) {
             helped = made.login();
             pending = made.pending();
-            link = shell.site() + "/console/password.xhtml?token=" + made.token();
+            link = consolePageContext.site() + "/console/password.xhtml?token=" + made.token();
             return null;
         }
-        return shell.refuse(shell.say(((PasswordResetService.NoLink) outcome).code()));
+        return consolePageContext.refuse(consolePageContext.say(((PasswordResetService.NoLink) outcome).code()));
     }
 
     /** The sign-in name for which the password link was created. */
@@ -115,8 +115,8 @@ public class OrganisationsPage {
     public @Nullable String confirmLink(String id) {
         Optional<String> refusal = passwordResetService.confirm(id);
         return refusal.isPresent()
-                ? shell.refuse(shell.say(refusal.get()))
-                : shell.go("organisations", "password.link-confirmed");
+                ? consolePageContext.refuse(consolePageContext.say(refusal.get()))
+                : consolePageContext.go("organisations", "password.link-confirmed");
     }
 
     public List<Row> brands() {

@@ -4,7 +4,7 @@ import com.jitrace.app.governance.AdmissionService;
 import com.jitrace.app.governance.PartnerInvitationService;
 import com.jitrace.app.governance.PartnerRequest;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -19,7 +19,7 @@ public class PartnerAdmissionBean {
     private final OrganisationsPage organisations;
     private final AdmissionService admissionService;
     private final PartnerInvitationService partnerInvitationService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private String brand = "";
     private String partner = "";
 
@@ -28,11 +28,11 @@ public class PartnerAdmissionBean {
             OrganisationsPage organisations,
             AdmissionService admissionService,
             PartnerInvitationService partnerInvitationService,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.organisations = organisations;
         this.admissionService = admissionService;
         this.partnerInvitationService = partnerInvitationService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** A partner that a brand proposed. */
@@ -64,11 +64,11 @@ public class PartnerAdmissionBean {
         Optional<OrganisationId> who = OrganisationsPage.chosen(organisations.partners(), partner)
                 .or(() -> OrganisationsPage.chosen(organisations.brands(), partner));
         if (to.isEmpty() || who.isEmpty()) {
-            return shell.refuse(shell.say("organisations.choose-both"));
+            return consolePageContext.refuse(consolePageContext.say("organisations.choose-both"));
         }
         return admissionService.admitPartner(to.get(), who.get()).isPresent()
-                ? shell.go("proposals", "proposals.made")
-                : shell.refuse(shell.say("organisations.admitted-already"));
+                ? consolePageContext.go("proposals", "proposals.made")
+                : consolePageContext.refuse(consolePageContext.say("organisations.admitted-already"));
     }
 
     public String getBrand() {

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.operator;
 
-import com.jitrace.app.extension.InstalledPacks;
+import com.jitrace.app.extension.InstalledPackRegistry;
 import com.jitrace.app.extension.PackRunner;
 import com.jitrace.app.extension.PluginReport;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.Head;
 import jakarta.enterprise.context.RequestScoped;
@@ -16,18 +16,18 @@ import java.util.List;
 @RequestScoped
 public class PlatformPage {
     private final ChainGateway chain;
-    private final InstalledPacks packs;
+    private final InstalledPackRegistry installedPackRegistry;
     private final PackRunner runner;
     private final PluginReport report;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    PlatformPage(ChainGateway chain, InstalledPacks packs, PackRunner runner, PluginReport report, Shell shell) {
+    PlatformPage(ChainGateway chain, InstalledPackRegistry installedPackRegistry, PackRunner runner, PluginReport report, ConsolePageContext consolePageContext) {
         this.runner = runner;
         this.chain = chain;
-        this.packs = packs;
+        this.installedPackRegistry = installedPackRegistry;
         this.report = report;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public record Fact(String id, String label, String value) {}
@@ -41,17 +41,17 @@ public class PlatformPage {
                 fact("origin", chain.genesis().origin()),
                 fact("height", String.valueOf(head.height())),
                 fact("size", String.valueOf(head.size())),
-                fact("time", head.time() == 0 ? "—" : shell.minute(head.time())),
-                fact("doubt", head.haltReason().orElseGet(() -> shell.say("platform.sound"))));
+                fact("time", head.time() == 0 ? "—" : consolePageContext.minute(head.time())),
+                fact("doubt", head.haltReason().orElseGet(() -> consolePageContext.say("platform.sound"))));
     }
 
     private Fact fact(String id, String value) {
-        return new Fact(id, shell.say("platform." + id), value);
+        return new Fact(id, consolePageContext.say("platform." + id), value);
     }
 
     public List<Pack> packs() {
-        return packs.all().stream()
-                .map(pack -> new Pack(pack.id(), pack.texts(shell.locale()).name(), pack.version()))
+        return installedPackRegistry.all().stream()
+                .map(pack -> new Pack(pack.id(), pack.texts(consolePageContext.locale()).name(), pack.version()))
                 .toList();
     }
 

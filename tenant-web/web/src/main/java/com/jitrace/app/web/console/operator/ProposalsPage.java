@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.operator;
 
 import com.jitrace.app.governance.BrandAdminInvitationService;
-import com.jitrace.app.governance.Proposal;
+import com.jitrace.app.governance.GovernanceProposal;
 import com.jitrace.app.governance.ProposalService;
 import com.jitrace.app.governance.ValidatorChangeService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public class ProposalsPage {
     private final ProposalService proposalService;
     private final BrandAdminInvitationService brandAdminInvitationService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable List<Row> all;
     private String chosen = "";
     private String operator = "";
@@ -29,10 +29,10 @@ public class ProposalsPage {
 
     @Inject
     ProposalsPage(
-            ProposalService proposalService, BrandAdminInvitationService brandAdminInvitationService, Shell shell) {
+            ProposalService proposalService, BrandAdminInvitationService brandAdminInvitationService, ConsolePageContext consolePageContext) {
         this.proposalService = proposalService;
         this.brandAdminInvitationService = brandAdminInvitationService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** @param signable whether this server keeps a key of this person that has not signed it yet */
@@ -60,7 +60,7 @@ public class ProposalsPage {
 
     /** The operators' own party must be signed first, because nothing can be sent to the chain before it. */
     private static boolean isFirstOfAll(ProposalService.View view) {
-        return view.kind() == Proposal.Kind.OPERATOR && view.state() == Proposal.State.OPEN;
+        return view.kind() == GovernanceProposal.Kind.OPERATOR && view.state() == GovernanceProposal.State.OPEN;
     }
 
     public List<Row> open() {
@@ -71,13 +71,13 @@ public class ProposalsPage {
         return new Row(
                 view.id(),
                 view.kind().name(),
-                shell.say(ValidatorChangeService.removes(view) ? "proposals.removal" : "proposals.kind." + view.kind()),
+                consolePageContext.say(ValidatorChangeService.removes(view) ? "proposals.removal" : "proposals.kind." + view.kind()),
                 view.about(),
                 view.state().name(),
-                shell.say(
+                consolePageContext.say(
                         "proposals.signed", view.signedBy().size(), view.needed(), String.join(", ", view.signedBy())),
-                shell.minute(view.expiresAt()),
-                view.state() == Proposal.State.OPEN,
+                consolePageContext.minute(view.expiresAt()),
+                view.state() == GovernanceProposal.State.OPEN,
                 signer.filter(name -> !view.signedBy().contains(name)).isPresent());
     }
 
@@ -106,7 +106,7 @@ public class ProposalsPage {
     public @Nullable String inviteAgain(String id) {
         Optional<String> token = brandAdminInvitationService.inviteAgain(id);
         link = token.map(this::address).orElse("");
-        return token.isPresent() ? null : shell.refuse(shell.say("proposals.nobody-to-invite"));
+        return token.isPresent() ? null : consolePageContext.refuse(consolePageContext.say("proposals.nobody-to-invite"));
     }
 
     private @Nullable String told(ProposalService.Outcome outcome) {
@@ -115,14 +115,14 @@ public class ProposalsPage {
             link = stands.invitation().map(this::address).orElse("");
             String state = "proposals.now." + stands.proposal().state().name();
             return link.isEmpty()
-                    ? shell.go("proposals", state, stands.proposal().about())
+                    ? consolePageContext.go("proposals", state, stands.proposal().about())
                     : null;
         }
-        return shell.refuse(shell.say(((ProposalService.NotTaken) outcome).code()));
+        return consolePageContext.refuse(consolePageContext.say(((ProposalService.NotTaken) outcome).code()));
     }
 
     private String address(String token) {
-        return shell.site() + "/console/join.xhtml?token=" + token;
+        return consolePageContext.site() + "/console/join.xhtml?token=" + token;
     }
 
     /** The link for a new brand's first administrator; shown only in this answer. */

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.operator;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.sync.chainstatus.NetworkStatusService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import com.jitrace.chain.gateway.LeaderFault;
@@ -22,13 +22,13 @@ public class ShunnedLeaderNotes implements TodoSource {
     private static final Duration ON_HOME_PAGE = Duration.ofDays(7);
 
     private final NetworkStatusService networkStatusService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final Clock clock;
 
     @Inject
-    ShunnedLeaderNotes(NetworkStatusService networkStatusService, Shell shell, Clock clock) {
+    ShunnedLeaderNotes(NetworkStatusService networkStatusService, ConsolePageContext consolePageContext, Clock clock) {
         this.networkStatusService = networkStatusService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
         this.clock = clock;
     }
 
@@ -52,6 +52,6 @@ public class ShunnedLeaderNotes implements TodoSource {
     }
 
     private String sentence(NetworkState.Shunned leader) {
-        return shell.say("network.shunned." + leader.fault().code(), leader.validator(), shell.minute(leader.time()));
+        return consolePageContext.say("network.shunned." + leader.fault().code(), leader.validator(), consolePageContext.minute(leader.time()));
     }
 }

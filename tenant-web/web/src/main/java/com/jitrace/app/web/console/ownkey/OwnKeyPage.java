@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.ownkey;
 
 import com.jitrace.app.governance.ownkey.OwnKeyService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.chain.entry.OwnKey;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -18,12 +18,12 @@ public class OwnKeyPage {
     private @Nullable OwnKey key;
 
     private final OwnKeyService ownKeyService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    OwnKeyPage(OwnKeyService ownKeyService, Shell shell) {
+    OwnKeyPage(OwnKeyService ownKeyService, ConsolePageContext consolePageContext) {
         this.ownKeyService = ownKeyService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     private OwnKey key() {
@@ -46,13 +46,13 @@ public class OwnKeyPage {
     }
 
     public String lapses() {
-        return key().lapses().map(shell::minute).orElse("");
+        return key().lapses().map(consolePageContext::minute).orElse("");
     }
 
     /** The script's texts, as JSON. */
     public String words() {
-        Map<String, String> words = new HashMap<>(shell.text().startingWith("ownkey.script."));
-        words.putAll(shell.text().startingWith("may."));
+        Map<String, String> words = new HashMap<>(consolePageContext.text().startingWith("ownkey.script."));
+        words.putAll(consolePageContext.text().startingWith("may."));
         return OwnKeySigningBean.json(words);
     }
 
@@ -73,13 +73,13 @@ public class OwnKeyPage {
     }
 
     private OwnKeyService.OfferedKey offered() {
-        return new OwnKeyService.OfferedKey(shell.parameter("publicKey"), shell.parameter("proof"));
+        return new OwnKeyService.OfferedKey(consolePageContext.parameter("publicKey"), consolePageContext.parameter("proof"));
     }
 
     private @Nullable String tell(String done, OwnKeyService.Outcome outcome) {
         return switch (outcome) {
-            case OwnKeyService.Accepted accepted -> shell.go("ownkey", done);
-            case OwnKeyService.NotChanged not -> shell.refuse(not.fault().in(shell.text()));
+            case OwnKeyService.Accepted accepted -> consolePageContext.go("ownkey", done);
+            case OwnKeyService.NotChanged not -> consolePageContext.refuse(not.fault().in(consolePageContext.text()));
         };
     }
 }

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.web.console.form.SaveResultMessages;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -31,19 +31,19 @@ public class OwnKeySigningBean {
 
     private final CountersignatureService countersignatureService;
     private final SaveResultMessages saveResultMessages;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final CurrentUser user;
 
     @Inject
     OwnKeySigningBean(
             CountersignatureService countersignatureService,
             SaveResultMessages saveResultMessages,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             CurrentUser user) {
         this.user = user;
         this.countersignatureService = countersignatureService;
         this.saveResultMessages = saveResultMessages;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public List<SigningRequest> waiting() {
@@ -76,12 +76,12 @@ public class OwnKeySigningBean {
     }
 
     public @Nullable String sign() {
-        List<MatchResult> signatures = SIGNED.matcher(shell.parameter("signatures"))
+        List<MatchResult> signatures = SIGNED.matcher(consolePageContext.parameter("signatures"))
                 .results()
                 .limit(CountersignatureService.LISTED_REQUESTS_MAX)
                 .toList();
         if (signatures.isEmpty()) {
-            return shell.refuse(shell.say("ownkey.signature-bad"));
+            return consolePageContext.refuse(consolePageContext.say("ownkey.signature-bad"));
         }
         List<FieldFault> faults = new ArrayList<>();
         for (MatchResult one : signatures) {
@@ -94,7 +94,7 @@ public class OwnKeySigningBean {
     public @Nullable String decline(String submission) {
         return submission.matches("[0-9]{1,18}")
                 ? tell("ownkey.declined", countersignatureService.decline(Long.parseLong(submission)))
-                : shell.refuse(shell.say("ownkey.not-waiting"));
+                : consolePageContext.refuse(consolePageContext.say("ownkey.not-waiting"));
     }
 
     private @Nullable String tell(String done, List<FieldFault> faults) {

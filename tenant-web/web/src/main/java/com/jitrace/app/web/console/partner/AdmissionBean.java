@@ -11,7 +11,7 @@ import com.jitrace.app.governance.tier.PartnerForm;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.web.console.form.SaveResultMessages;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -26,7 +26,7 @@ public class AdmissionBean {
     private final AdmittingPartyService admittingPartyService;
     private final PartnerAdmissionService partnerAdmissionService;
     private final SaveResultMessages saveResultMessages;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final PartnerDetailsFields details = new PartnerDetailsFields();
     private String under = "";
     private String name = "";
@@ -45,13 +45,13 @@ public class AdmissionBean {
             AdmittingPartyService admittingPartyService,
             PartnerAdmissionService partnerAdmissionService,
             SaveResultMessages saveResultMessages,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             PartnerInvitationService partnerInvitationService) {
         this.partnerInvitationService = partnerInvitationService;
         this.admittingPartyService = admittingPartyService;
         this.partnerAdmissionService = partnerAdmissionService;
         this.saveResultMessages = saveResultMessages;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public List<AdmittingParty> patrons() {
@@ -72,7 +72,7 @@ public class AdmissionBean {
                         .map(right -> " · "
                                 + AreaListInput.write(
                                         patron.territory().stream().sorted().toList(),
-                                        shell.text().language()))
+                                        consolePageContext.text().language()))
                         .orElse("");
     }
 
@@ -86,7 +86,7 @@ public class AdmissionBean {
             case PartnerAdmissionService.Admitted admitted ->
                 admitted.token().isPresent()
                         ? show(admitted.token().get())
-                        : shell.go("partners", "tiers.admitted", admitted.name());
+                        : consolePageContext.go("partners", "tiers.admitted", admitted.name());
         };
     }
 
@@ -100,8 +100,8 @@ public class AdmissionBean {
                         name.strip(), login.strip(), PartnerInvitationService.Trade.of(roles))
                 : partnerInvitationService.inviteKnown(reference.strip())) {
             case PartnerInvitationService.Invited invited -> show(invited.token());
-            case PartnerInvitationService.Asked asked -> shell.go("partners", "partners.asked", asked.name());
-            case PartnerInvitationService.NotInvited not -> shell.refuse(shell.say(not.code()));
+            case PartnerInvitationService.Asked asked -> consolePageContext.go("partners", "partners.asked", asked.name());
+            case PartnerInvitationService.NotInvited not -> consolePageContext.refuse(consolePageContext.say(not.code()));
         };
     }
 
@@ -109,12 +109,12 @@ public class AdmissionBean {
     public List<String> requests() {
         return partnerInvitationService.requests().stream()
                 .filter(one -> one.state() != PartnerRequest.State.ADMITTED)
-                .map(one -> one.partner() + ": " + shell.say("partners.request." + one.state()))
+                .map(one -> one.partner() + ": " + consolePageContext.say("partners.request." + one.state()))
                 .toList();
     }
 
     private @Nullable String show(String token) {
-        link = shell.site() + "/console/join.xhtml?token=" + token;
+        link = consolePageContext.site() + "/console/join.xhtml?token=" + token;
         details.show(PartnerDetails.NONE);
         name = "";
         login = "";

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import com.jitrace.app.web.security.PageAccess;
@@ -26,18 +26,18 @@ public class BrandsPage implements TodoSource {
     private final PartnershipOfferService partnershipOfferService;
     private final TeamService teamService;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     BrandsPage(
             PartnershipOfferService partnershipOfferService,
             TeamService teamService,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.partnershipOfferService = partnershipOfferService;
         this.teamService = teamService;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public List<PartnershipOfferService.Partnership> all() {
@@ -70,11 +70,11 @@ public class BrandsPage implements TodoSource {
     public @Nullable String leave() {
         return chosen().equalsIgnoreCase(typed.strip())
                 ? tell(partnershipOfferService.leave(pageAddress.text("partner")), "partnership.left")
-                : shell.refuseAt("typed", shell.say("partnership.not-confirmed"));
+                : consolePageContext.refuseAt("typed", consolePageContext.say("partnership.not-confirmed"));
     }
 
     private @Nullable String tell(boolean done, String key) {
-        return done ? shell.go("brands", key) : shell.refuse(shell.say("partnership.over"));
+        return done ? consolePageContext.go("brands", key) : consolePageContext.refuse(consolePageContext.say("partnership.over"));
     }
 
     @Override
@@ -83,7 +83,7 @@ public class BrandsPage implements TodoSource {
         return PageAccess.allows(page, who)
                 ? all().stream()
                         .filter(one -> one.state() == PartnershipState.OFFERED && isLeading())
-                        .map(one -> new Todo(shell.say("partnership.answer", one.brand()), page))
+                        .map(one -> new Todo(consolePageContext.say("partnership.answer", one.brand()), page))
                         .toList()
                 : List.of();
     }

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.governance.tier.CodeSharingService;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -15,13 +15,13 @@ public class CodeAccessBean {
 
     private final CodeSharingService codeSharingService;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    CodeAccessBean(CodeSharingService codeSharingService, PageAddress pageAddress, Shell shell) {
+    CodeAccessBean(CodeSharingService codeSharingService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.codeSharingService = codeSharingService;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public @Nullable String share(String party) {
@@ -33,6 +33,6 @@ public class CodeAccessBean {
     }
 
     private @Nullable String tell(boolean known, String done) {
-        return known ? shell.go(pageAddress.again(), done) : shell.refuse(shell.say("tiers.unknown"));
+        return known ? consolePageContext.go(pageAddress.again(), done) : consolePageContext.refuse(consolePageContext.say("tiers.unknown"));
     }
 }

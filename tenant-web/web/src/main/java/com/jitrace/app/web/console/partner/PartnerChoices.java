@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.partner.PartnerEntry;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.web.console.input.ChoiceSource;
 import com.jitrace.app.web.console.insight.ProductList;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -41,15 +41,15 @@ public class PartnerChoices {
     private final PartnerLookup partnerLookup;
     private final ProductList catalogue;
     private final CurrentUser user;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable PartnerDirectory directory;
 
     @Inject
-    PartnerChoices(PartnerLookup partnerLookup, ProductList catalogue, CurrentUser user, Shell shell) {
+    PartnerChoices(PartnerLookup partnerLookup, ProductList catalogue, CurrentUser user, ConsolePageContext consolePageContext) {
         this.partnerLookup = partnerLookup;
         this.catalogue = catalogue;
         this.user = user;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public record Choice(String party, String name) {}
@@ -91,13 +91,13 @@ public class PartnerChoices {
 
     public List<Choice> presets() {
         return Stream.of(AuthorisationPreset.values())
-                .map(one -> new Choice(one.toString(), shell.say("tiers.kind." + one)))
+                .map(one -> new Choice(one.toString(), consolePageContext.say("tiers.kind." + one)))
                 .toList();
     }
 
     public List<Choice> actChoices() {
         return ACTS.stream()
-                .map(act -> new Choice(act, shell.say("may." + act)))
+                .map(act -> new Choice(act, consolePageContext.say("may." + act)))
                 .toList();
     }
 
@@ -110,9 +110,9 @@ public class PartnerChoices {
     public List<Choice> countryChoices() {
         return Arrays.stream(Locale.getISOCountries())
                 .map(code ->
-                        new Choice(code, Regions.countryName(code, shell.text().language())))
+                        new Choice(code, Regions.countryName(code, consolePageContext.text().language())))
                 .sorted(java.util.Comparator.comparing(
-                        Choice::name, java.text.Collator.getInstance(shell.locale())::compare))
+                        Choice::name, java.text.Collator.getInstance(consolePageContext.locale())::compare))
                 .toList();
     }
 }

@@ -4,7 +4,7 @@ import com.jitrace.app.governance.tier.PartnerDetailsService;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -20,7 +20,7 @@ public class PartnerDetailsBean {
     private final PartnerDetailsService service;
     private final SaveResultMessages saveResultMessages;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final PartnerDetailsFields details = new PartnerDetailsFields();
     private String name = "";
 
@@ -29,11 +29,11 @@ public class PartnerDetailsBean {
             PartnerDetailsService service,
             SaveResultMessages saveResultMessages,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.service = service;
         this.saveResultMessages = saveResultMessages;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
@@ -48,7 +48,7 @@ public class PartnerDetailsBean {
         Optional<List<FieldFault>> faults = service.change(pageAddress.text("partner"), name, details.details());
         return faults.isPresent()
                 ? saveResultMessages.tell(pageAddress.again(), "partners.details-saved", faults.get())
-                : shell.refuse(shell.say("tiers.unknown"));
+                : consolePageContext.refuse(consolePageContext.say("tiers.unknown"));
     }
 
     public PartnerDetailsFields getDetails() {

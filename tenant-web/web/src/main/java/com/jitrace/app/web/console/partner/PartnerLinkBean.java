@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.governance.tier.PartnerLinkService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -12,23 +12,23 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class PartnerLinkBean {
     private final PartnerLinkService links;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private String link = "";
 
     @Inject
-    PartnerLinkBean(PartnerLinkService links, Shell shell) {
+    PartnerLinkBean(PartnerLinkService links, ConsolePageContext consolePageContext) {
         this.links = links;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public @Nullable String renew(String party) {
         return switch (links.renew(party)) {
             case PartnerLinkService.Linked linked -> {
-                link = shell.site() + "/console/join.xhtml?token=" + linked.token();
+                link = consolePageContext.site() + "/console/join.xhtml?token=" + linked.token();
                 yield null;
             }
-            case PartnerLinkService.NotLinked not -> shell.refuse(not.fault().in(shell.text()));
-            case PartnerLinkService.NoLink none -> shell.refuse(shell.say("tiers.no-link"));
+            case PartnerLinkService.NotLinked not -> consolePageContext.refuse(not.fault().in(consolePageContext.text()));
+            case PartnerLinkService.NoLink none -> consolePageContext.refuse(consolePageContext.say("tiers.no-link"));
         };
     }
 

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.governance.PartnerVisibilityService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -15,16 +15,16 @@ import org.jspecify.annotations.Nullable;
 public class PartnerVisibilityBean {
     private final PartnerVisibilityService partnerVisibilityService;
 
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private String viewer = "";
     private List<String> others = List.of();
 
     @Inject
-    PartnerVisibilityBean(PartnerVisibilityService partnerVisibilityService, Shell shell) {
+    PartnerVisibilityBean(PartnerVisibilityService partnerVisibilityService, ConsolePageContext consolePageContext) {
 
         this.partnerVisibilityService = partnerVisibilityService;
 
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** The partners that one partner can see. */
@@ -38,8 +38,8 @@ public class PartnerVisibilityBean {
 
     public @Nullable String show() {
         return partnerVisibilityService.show(viewer, Set.copyOf(others))
-                ? shell.go("partners", "partners.shown")
-                : shell.refuse(shell.say("partners.sees-bad"));
+                ? consolePageContext.go("partners", "partners.shown")
+                : consolePageContext.refuse(consolePageContext.say("partners.sees-bad"));
     }
 
     public String getViewer() {

@@ -4,7 +4,7 @@ import com.jitrace.app.consumer.service.WorkshopService;
 import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.governance.territory.TypedTerritory;
 import com.jitrace.app.governance.tier.AuthorisationPreset;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.chain.entry.Act;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -29,7 +29,7 @@ public class PartnersPage {
     private static final int DAYS_MAX = 3650;
 
     private final AuthorisationService authorisationService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final Clock clock;
     private final PartnerChoices choices;
 
@@ -46,26 +46,26 @@ public class PartnersPage {
     @Inject
     PartnersPage(
             AuthorisationService authorisationService,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             Clock clock,
             PartnerChoices choices,
             WorkshopService workshopService) {
         this.workshopService = workshopService;
         this.authorisationService = authorisationService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
         this.clock = clock;
         this.choices = choices;
     }
 
     @PostConstruct
     void prefill() {
-        partner = shell.parameter("partner");
+        partner = consolePageContext.parameter("partner");
     }
 
     public @Nullable String authorise() {
         TypedTerritory where = TypedTerritory.read("regions", String.join(";", countries) + ";" + regions);
         if (!where.faults().isEmpty()) {
-            return shell.refuseAt("regions", where.faults().getFirst().in(shell.text()));
+            return consolePageContext.refuseAt("regions", where.faults().getFirst().in(consolePageContext.text()));
         }
         Set<String> allowed = new HashSet<>(acts);
         AuthorisationPreset.named(preset).ifPresent(chosen -> allowed.addAll(chosen.acts()));
@@ -85,7 +85,7 @@ public class PartnersPage {
                 || days < 1
                 || days > DAYS_MAX
                 || begin.isEmpty()) {
-            return shell.refuseAt(known ? "" : "partner", shell.say("partners.incomplete"));
+            return consolePageContext.refuseAt(known ? "" : "partner", consolePageContext.say("partners.incomplete"));
         }
         authorisationService.authorise(
                 partner,
@@ -100,7 +100,7 @@ public class PartnersPage {
         if (preset.equals(AuthorisationPreset.WORKSHOP.name())) {
             workshopService.appoint(partner);
         }
-        return shell.go("partners?partner=" + partner, "partners.authorised");
+        return consolePageContext.go("partners?partner=" + partner, "partners.authorised");
     }
 
     private Optional<Long> begin() {
@@ -109,7 +109,7 @@ public class PartnersPage {
         }
         try {
             return Optional.of(
-                    LocalDate.parse(from).atStartOfDay(shell.zone()).toInstant().toEpochMilli());
+                    LocalDate.parse(from).atStartOfDay(consolePageContext.zone()).toInstant().toEpochMilli());
         } catch (DateTimeParseException unreadable) {
             return Optional.empty();
         }

@@ -5,7 +5,7 @@ import com.jitrace.app.governance.tier.PartnershipEndService;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
 import com.jitrace.app.web.console.input.ChoiceSource;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.SearchWords;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -24,7 +24,7 @@ public class PartnershipEndBean {
 
     private final MovementResultMessages movementResultMessages;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private String typed = "";
     private String to = "";
     private @Nullable List<PartnerTreeService.TierRow> concerned;
@@ -34,12 +34,12 @@ public class PartnershipEndBean {
             PartnershipEndService partnershipEndService,
             MovementResultMessages movementResultMessages,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.partnershipEndService = partnershipEndService;
 
         this.movementResultMessages = movementResultMessages;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
@@ -75,19 +75,19 @@ public class PartnershipEndBean {
             Map<String, String> found = new LinkedHashMap<>();
             if (typed.isEmpty()
                     || typed.equals(ownParty())
-                    || SearchWords.of(typed).areIn(shell.say("tiers.to-us"))) {
-                found.put(ownParty(), shell.say("tiers.to-us"));
+                    || SearchWords.of(typed).areIn(consolePageContext.say("tiers.to-us"))) {
+                found.put(ownParty(), consolePageContext.say("tiers.to-us"));
             }
             partnershipEndService
                     .receivers(pageAddress.text("partner"), typed, countMax)
-                    .forEach(one -> found.put(one.party(), shell.say("tiers.to-partner", one.label())));
+                    .forEach(one -> found.put(one.party(), consolePageContext.say("tiers.to-partner", one.label())));
             return found;
         };
     }
 
     public @Nullable String end() {
         if (concerned().isEmpty() || !concerned().getFirst().name().equalsIgnoreCase(typed.strip())) {
-            return shell.refuseAt("typed", shell.say("tiers.not-confirmed"));
+            return consolePageContext.refuseAt("typed", consolePageContext.say("tiers.not-confirmed"));
         }
         return movementResultMessages.tell(
                 "partners", "end", partnershipEndService.end(pageAddress.text("partner"), to));

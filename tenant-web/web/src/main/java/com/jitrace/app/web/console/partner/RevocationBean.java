@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -17,16 +17,16 @@ public class RevocationBean {
     private final PartnerList list;
     private final AuthorisationService authorisationService;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private String chosen = "";
     private String typed = "";
 
     @Inject
-    RevocationBean(PartnerList list, AuthorisationService authorisationService, PageAddress pageAddress, Shell shell) {
+    RevocationBean(PartnerList list, AuthorisationService authorisationService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.list = list;
         this.authorisationService = authorisationService;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
@@ -40,10 +40,10 @@ public class RevocationBean {
                 .filter(one -> one.id().equals(chosen))
                 .findFirst();
         if (row.isEmpty() || !row.get().to().equalsIgnoreCase(typed.trim())) {
-            return shell.refuseAt("typed", shell.say("partners.not-confirmed"));
+            return consolePageContext.refuseAt("typed", consolePageContext.say("partners.not-confirmed"));
         }
         authorisationService.revoke(chosen);
-        return shell.go("partners", "partners.revoked");
+        return consolePageContext.go("partners", "partners.revoked");
     }
 
     public String getChosen() {

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.partner;
 import com.jitrace.app.governance.tier.PartnerTreeService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.Dependent;
@@ -14,12 +14,12 @@ import java.util.List;
 @Dependent
 class StrandedGoodsTodoSource implements TodoSource {
     private final PartnerTreeService partnerTreeService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    StrandedGoodsTodoSource(PartnerTreeService partnerTreeService, Shell shell) {
+    StrandedGoodsTodoSource(PartnerTreeService partnerTreeService, ConsolePageContext consolePageContext) {
         this.partnerTreeService = partnerTreeService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @Override
@@ -27,6 +27,6 @@ class StrandedGoodsTodoSource implements TodoSource {
         long items = who.has(Role.BRAND_ADMIN) ? partnerTreeService.strandedItems() : 0;
         return items == 0
                 ? List.of()
-                : List.of(new Todo(shell.say("tiers.stranded", items), "/console/partners.xhtml"));
+                : List.of(new Todo(consolePageContext.say("tiers.stranded", items), "/console/partners.xhtml"));
     }
 }

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.partner;
 import com.jitrace.app.supply.consent.SupplyConsent;
 import com.jitrace.app.supply.consent.SupplyConsentService;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
 public class SupplyConsentList {
     private final SupplyConsentService consents;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable List<SupplyConsentService.ListedConsent> rows;
 
     @Inject
-    SupplyConsentList(SupplyConsentService consents, PageAddress pageAddress, Shell shell) {
+    SupplyConsentList(SupplyConsentService consents, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.consents = consents;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public List<SupplyConsentService.ListedConsent> rows() {
@@ -34,7 +34,7 @@ public class SupplyConsentList {
     }
 
     public String state(SupplyConsentService.ListedConsent row) {
-        return shell.say("supply-consent.state." + row.consent().getState());
+        return consolePageContext.say("supply-consent.state." + row.consent().getState());
     }
 
     /** The style of the state's tag. */
@@ -68,15 +68,15 @@ public class SupplyConsentList {
 
     public @Nullable String endSupply(String id) {
         return consents.end(id)
-                ? shell.go(pageAddress.again(), "supply-consent.ended")
-                : shell.refuse(shell.say("supply-consent.unknown"));
+                ? consolePageContext.go(pageAddress.again(), "supply-consent.ended")
+                : consolePageContext.refuse(consolePageContext.say("supply-consent.unknown"));
     }
 
     private @Nullable String tell(SupplyConsentService.Outcome outcome) {
         return switch (outcome) {
-            case SupplyConsentService.Asked asked -> shell.go(pageAddress.again(), "code-access.asked");
-            case SupplyConsentService.NotAsked not -> shell.refuse(shell.say(not.code()));
-            case SupplyConsentService.Unknown unknown -> shell.refuse(shell.say("supply-consent.unknown"));
+            case SupplyConsentService.Asked asked -> consolePageContext.go(pageAddress.again(), "code-access.asked");
+            case SupplyConsentService.NotAsked not -> consolePageContext.refuse(consolePageContext.say(not.code()));
+            case SupplyConsentService.Unknown unknown -> consolePageContext.refuse(consolePageContext.say("supply-consent.unknown"));
         };
     }
 }

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.partner;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.supply.consent.SupplyConsentService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.Dependent;
@@ -14,12 +14,12 @@ import java.util.List;
 @Dependent
 class SupplyConsentTodoSource implements TodoSource {
     private final SupplyConsentService consents;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    SupplyConsentTodoSource(SupplyConsentService consents, Shell shell) {
+    SupplyConsentTodoSource(SupplyConsentService consents, ConsolePageContext consolePageContext) {
         this.consents = consents;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @Override
@@ -27,6 +27,6 @@ class SupplyConsentTodoSource implements TodoSource {
         long count = who.has(Role.BRAND_ADMIN) ? consents.countUndecided() : 0;
         return count == 0
                 ? List.of()
-                : List.of(new Todo(shell.say("supply-consent.undecided", count), "/console/partners.xhtml"));
+                : List.of(new Todo(consolePageContext.say("supply-consent.undecided", count), "/console/partners.xhtml"));
     }
 }

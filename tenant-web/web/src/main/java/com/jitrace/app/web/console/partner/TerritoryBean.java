@@ -6,7 +6,7 @@ import com.jitrace.app.governance.territory.TerritoryService;
 import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.insight.DisplayTexts;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -30,7 +30,7 @@ public class TerritoryBean {
     private final DisplayTexts displayTexts;
     private final SaveResultMessages saveResultMessages;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final Clock clock;
     private final Map<String, List<Row>> byParty = new HashMap<>();
     private String places = "";
@@ -42,13 +42,13 @@ public class TerritoryBean {
             DisplayTexts displayTexts,
             SaveResultMessages saveResultMessages,
             PageAddress pageAddress,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             Clock clock) {
         this.territories = territories;
         this.displayTexts = displayTexts;
         this.saveResultMessages = saveResultMessages;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
         this.clock = clock;
     }
 
@@ -66,11 +66,11 @@ public class TerritoryBean {
         long now = clock.millis();
         return new Row(
                 period.areas().contains("*")
-                        ? shell.say("territory.everywhere")
+                        ? consolePageContext.say("territory.everywhere")
                         : AreaListInput.write(
                                 period.areas().stream().sorted().toList(),
-                                shell.text().language()),
-                shell.say("territory.days", displayTexts.day(period.from()), displayTexts.day(period.until())),
+                                consolePageContext.text().language()),
+                consolePageContext.say("territory.days", displayTexts.day(period.from()), displayTexts.day(period.until())),
                 period.isInForce(now) ? "in-force" : period.lasts(now) ? "later" : "over");
     }
 
@@ -80,17 +80,17 @@ public class TerritoryBean {
             begin = Optional.of(from.strip())
                     .filter(day -> !day.isEmpty())
                     .map(day -> LocalDate.parse(day)
-                            .atStartOfDay(shell.zone())
+                            .atStartOfDay(consolePageContext.zone())
                             .toInstant()
                             .toEpochMilli());
         } catch (DateTimeParseException unreadable) {
-            return shell.refuseAt("from", shell.say("territory.day-bad"));
+            return consolePageContext.refuseAt("from", consolePageContext.say("territory.day-bad"));
         }
         String party = pageAddress.text("partner");
         return switch (territories.move(party, places, begin)) {
-            case TerritoryService.Moved moved -> shell.go("partners?partner=" + party, "territory.moved");
+            case TerritoryService.Moved moved -> consolePageContext.go("partners?partner=" + party, "territory.moved");
             case TerritoryService.NotMoved not -> saveResultMessages.refuse(not.faults());
-            case TerritoryService.UnknownPartner unknown -> shell.refuse(shell.say("tiers.unknown"));
+            case TerritoryService.UnknownPartner unknown -> consolePageContext.refuse(consolePageContext.say("tiers.unknown"));
         };
     }
 

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.web.console.insight.DisplayTexts;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.RowSource;
 import com.jitrace.app.web.console.list.TreeModelFactory;
 import jakarta.enterprise.context.RequestScoped;
@@ -26,7 +26,7 @@ public class TiersPage {
     private final PartnerTreeService partnerTreeService;
     private final DisplayTexts displayTexts;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable List<PartnerTreeService.TierRow> opened;
     private @Nullable TreeNode<PartnerTreeService.TierRow> tree;
     private final CurrentUser user;
@@ -36,13 +36,13 @@ public class TiersPage {
             PartnerTreeService partnerTreeService,
             DisplayTexts displayTexts,
             PageAddress pageAddress,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             CurrentUser user) {
         this.user = user;
         this.partnerTreeService = partnerTreeService;
         this.displayTexts = displayTexts;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public RowSource<PartnerTreeService.TierRow> rows() {
@@ -60,12 +60,12 @@ public class TiersPage {
     /** Where it stands in the tree, in words. */
     public String position(PartnerTreeService.TierRow row) {
         return Stream.of(
-                        row.brand().equals(shell.organisation()) ? "" : shell.say("tiers.for", row.brand()),
-                        row.parentName().isEmpty() ? "" : shell.say("tiers.below", row.parentName()),
+                        row.brand().equals(consolePageContext.organisation()) ? "" : consolePageContext.say("tiers.for", row.brand()),
+                        row.parentName().isEmpty() ? "" : consolePageContext.say("tiers.below", row.parentName()),
                         row.receipts() == PartnerTreeService.Receipts.RECORDED
                                 ? ""
-                                : shell.say("tiers.receipts." + row.receipts()),
-                        row.admitsOthers() ? shell.say("tiers.admits-short") : "")
+                                : consolePageContext.say("tiers.receipts." + row.receipts()),
+                        row.admitsOthers() ? consolePageContext.say("tiers.admits-short") : "")
                 .filter(words -> !words.isEmpty())
                 .collect(Collectors.joining(" · "));
     }
@@ -78,21 +78,21 @@ public class TiersPage {
                         noted.contact(),
                         noted.phone(),
                         noted.address(),
-                        noted.salesperson().isEmpty() ? "" : shell.say("partners.salesperson-is", noted.salesperson()))
+                        noted.salesperson().isEmpty() ? "" : consolePageContext.say("partners.salesperson-is", noted.salesperson()))
                 .filter(words -> !words.isEmpty())
                 .collect(Collectors.joining(" · "));
     }
 
     public String regions(PartnerTreeService.TierRow row) {
         return row.territory().contains("*")
-                ? shell.say("partners.everywhere")
+                ? consolePageContext.say("partners.everywhere")
                 : displayTexts.some(
                         row.territory().stream().map(displayTexts::region).toList());
     }
 
     /** All its places, as the import reads them back. */
     public String area(PartnerTreeService.TierRow row) {
-        return AreaListInput.write(row.territory(), shell.text().language());
+        return AreaListInput.write(row.territory(), consolePageContext.text().language());
     }
 
     /** Whether anybody can read a question to this partner. */

@@ -3,8 +3,8 @@ package com.jitrace.app.web.console.passport;
 import com.jitrace.app.extension.DeclaredPassport;
 import com.jitrace.app.extension.PackField;
 import com.jitrace.app.passport.format.PassportChange;
-import com.jitrace.app.passport.format.PassportFile;
-import com.jitrace.app.passport.reading.OwnPassport;
+import com.jitrace.app.passport.format.PassportImportFile;
+import com.jitrace.app.passport.reading.EditablePassport;
 import com.jitrace.app.passport.reading.PassportListService;
 import com.jitrace.app.passport.subject.PassportGranularity;
 import com.jitrace.app.passport.subject.ProductIdentifier;
@@ -13,7 +13,7 @@ import com.jitrace.app.passport.writing.PassportResult;
 import com.jitrace.app.passport.writing.PassportService;
 import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.spi.PassportField;
 import com.jitrace.spi.PassportType;
 import jakarta.annotation.PostConstruct;
@@ -36,8 +36,8 @@ public class PassportEditor {
     private final PassportService passportService;
     private final SaveResultMessages saveResultMessages;
     private final PageAddress pageAddress;
-    private final Shell shell;
-    private Optional<OwnPassport> found = Optional.empty();
+    private final ConsolePageContext consolePageContext;
+    private Optional<EditablePassport> found = Optional.empty();
     private List<InputChapter> chapters = List.of();
 
     public record InputChapter(String title, List<PassportInput> inputs) {}
@@ -48,12 +48,12 @@ public class PassportEditor {
             PassportService passportService,
             SaveResultMessages saveResultMessages,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.passportListService = passportListService;
         this.passportService = passportService;
         this.saveResultMessages = saveResultMessages;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
@@ -62,7 +62,7 @@ public class PassportEditor {
                 ? Optional.empty()
                 : passportListService.find(asked(), pageAddress.text("kind"));
         chapters = found.filter(own -> !own.archived())
-                .flatMap(OwnPassport::declared)
+                .flatMap(EditablePassport::declared)
                 .map(declared -> declared.type().chapters().stream()
                         .map(chapter -> chapter(declared, chapter))
                         .filter(chapter -> !chapter.inputs().isEmpty())
@@ -76,7 +76,7 @@ public class PassportEditor {
                         pageAddress.text("of"),
                         pageAddress.text("code").isEmpty()
                                 ? ""
-                                : PassportFile.subjectOf(pageAddress.text("id"), "", pageAddress.text("code")),
+                                : PassportImportFile.subjectOf(pageAddress.text("id"), "", pageAddress.text("code")),
                         ProductIdentifier.of(pageAddress.text("id"), pageAddress.text("batch"), "")
                                 .map(ProductIdentifier::path)
                                 .orElse(pageAddress.text("id")))
@@ -86,7 +86,7 @@ public class PassportEditor {
     }
 
     private InputChapter chapter(DeclaredPassport declared, PassportType.Chapter chapter) {
-        OwnPassport passport = passport();
+        EditablePassport passport = passport();
         Map<String, String> own = passport.own();
         Map<String, String> inherited = passport.inherited();
         List<PassportField> missing = passport.missingInDraft();
@@ -97,14 +97,14 @@ public class PassportEditor {
                     && (!field.perItem() || passport.subject().granularity() == PassportGranularity.ITEM)) {
                 PackField worded = declared.worded(field);
                 String hint = Stream.of(
-                                missing.contains(field) ? shell.say("passports.required") : "",
-                                shell.say("passports.access." + field.access()),
+                                missing.contains(field) ? consolePageContext.say("passports.required") : "",
+                                consolePageContext.say("passports.access." + field.access()),
                                 Optional.ofNullable(inherited.get(field.id()))
                                         .map(value ->
-                                                shell.say("passports.inherited", worded.format(value, shell.locale())))
+                                                consolePageContext.say("passports.inherited", worded.format(value, consolePageContext.locale())))
                                         .orElse(""),
                                 declared.pack()
-                                        .texts(shell.locale())
+                                        .texts(consolePageContext.locale())
                                         .help(field.attribute())
                                         .orElse(""),
                                 field.basis())
@@ -112,26 +112,26 @@ public class PassportEditor {
                         .collect(Collectors.joining(" · "));
                 inputs.add(new PassportInput(
                         worded,
-                        shell.locale(),
+                        consolePageContext.locale(),
                         hint,
                         own.getOrDefault(field.id(), ""),
                         drafted.getOrDefault(field.id(), "")));
             }
         }
         return new InputChapter(
-                declared.words(chapter.titleKey()).in(shell.text().language()), inputs);
+                declared.words(chapter.titleKey()).in(consolePageContext.text().language()), inputs);
     }
 
     public boolean isFound() {
         return found.isPresent();
     }
 
-    public OwnPassport passport() {
+    public EditablePassport passport() {
         return found.orElseThrow();
     }
 
     public boolean isWritable() {
-        return found.flatMap(OwnPassport::declared).isPresent();
+        return found.flatMap(EditablePassport::declared).isPresent();
     }
 
     public List<InputChapter> chapters() {
@@ -141,14 +141,14 @@ public class PassportEditor {
     /** What is shown instead of the form when it cannot be changed. */
     public List<Passport.FieldValue> fixedValues() {
         return found.filter(own -> chapters.isEmpty())
-                .flatMap(OwnPassport::passport)
+                .flatMap(EditablePassport::passport)
                 .map(Passport::values)
                 .orElse(List.of());
     }
 
     public String about() {
         ProductIdentifier named = passport().subject().identifier();
-        return shell.say("passport.about." + named.granularity().id(), named.gtin(), named.lot(), named.code());
+        return consolePageContext.say("passport.about." + named.granularity().id(), named.gtin(), named.lot(), named.code());
     }
 
     public @Nullable String save() {
@@ -166,38 +166,38 @@ public class PassportEditor {
 
     /** When its draft was saved, or "". */
     public String draftedAt() {
-        return found.flatMap(OwnPassport::draft)
-                .map(draft -> shell.minute(draft.savedAt()))
+        return found.flatMap(EditablePassport::draft)
+                .map(draft -> consolePageContext.minute(draft.savedAt()))
                 .orElse("");
     }
 
     public String completeness() {
         int missing = passport().missingInDraft().size();
         return missing == 0
-                ? shell.say("passports.complete")
-                : shell.say(passport().hasCategory() ? "passports.missing" : "passports.missing-at-least", missing);
+                ? consolePageContext.say("passports.complete")
+                : consolePageContext.say(passport().hasCategory() ? "passports.missing" : "passports.missing-at-least", missing);
     }
 
     public @Nullable String saveDraft() {
         return tell(passportService.draft(
-                pack(), PassportChange.of(asked(), changed()), shell.text().language()));
+                pack(), PassportChange.of(asked(), changed()), consolePageContext.text().language()));
     }
 
     public @Nullable String discardDraft() {
         return passportService.draft(
                                 pack(),
                                 PassportChange.of(asked(), Map.of()),
-                                shell.text().language())
+                                consolePageContext.text().language())
                         instanceof PassportResult.NotWritten not
                 ? saveResultMessages.refuse(not.faults())
-                : shell.go("passports", "draft.discarded");
+                : consolePageContext.go("passports", "draft.discarded");
     }
 
     private @Nullable String write(Optional<Boolean> archived) {
         return tell(passportService.publish(
                 pack(),
                 new PassportChange(0, asked(), changed(), archived),
-                shell.text().language()));
+                consolePageContext.text().language()));
     }
 
     private Map<String, String> changed() {
@@ -208,7 +208,7 @@ public class PassportEditor {
     }
 
     private String pack() {
-        return found.flatMap(OwnPassport::declared)
+        return found.flatMap(EditablePassport::declared)
                 .map(declared -> declared.pack().id())
                 .orElse("");
     }
@@ -217,13 +217,13 @@ public class PassportEditor {
         return switch (outcome) {
             case PassportResult.NotWritten not -> saveResultMessages.refuse(not.faults());
             case PassportResult.Written written ->
-                shell.go("passports", written.versions() == 0 ? "passports.unchanged" : "passports.saved");
+                consolePageContext.go("passports", written.versions() == 0 ? "passports.unchanged" : "passports.saved");
             case PassportResult.Drafted drafted
             when drafted.problems().isEmpty() ->
-                shell.go(pageAddress.again(), changed().isEmpty() ? "passports.unchanged" : "passports.draft-saved");
+                consolePageContext.go(pageAddress.again(), changed().isEmpty() ? "passports.unchanged" : "passports.draft-saved");
             case PassportResult.Drafted drafted -> {
                 begin();
-                shell.refuse(shell.say("passports.draft-problems"));
+                consolePageContext.refuse(consolePageContext.say("passports.draft-problems"));
                 yield saveResultMessages.refuse(drafted.problems());
             }
         };

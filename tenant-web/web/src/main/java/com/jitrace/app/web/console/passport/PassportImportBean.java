@@ -1,11 +1,11 @@
 package com.jitrace.app.web.console.passport;
 
 import com.jitrace.app.extension.DeclaredPassport;
-import com.jitrace.app.passport.format.PassportFile;
+import com.jitrace.app.passport.format.PassportImportFile;
 import com.jitrace.app.passport.reading.RegistryFileService;
 import com.jitrace.app.passport.writing.PassportService;
 import com.jitrace.app.web.console.form.SaveResultMessages;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.ExternalContext;
 import jakarta.faces.context.FacesContext;
@@ -25,7 +25,7 @@ public class PassportImportBean {
     private final PassportService passportService;
     private final RegistryFileService registryFileService;
     private final SaveResultMessages saveResultMessages;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private String pack = "";
     private String subject = "";
     private String subjects = "";
@@ -36,13 +36,13 @@ public class PassportImportBean {
             PassportService passportService,
             RegistryFileService registryFileService,
             SaveResultMessages saveResultMessages,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             PassportsPage page) {
         this.page = page;
         this.passportService = passportService;
         this.registryFileService = registryFileService;
         this.saveResultMessages = saveResultMessages;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public List<SelectItem> types() {
@@ -51,7 +51,7 @@ public class PassportImportBean {
                 : passportService.types().stream()
                         .map(one -> new SelectItem(
                                 one.pack().id(),
-                                one.words(one.type().titleKey()).in(shell.text().language())))
+                                one.words(one.type().titleKey()).in(consolePageContext.text().language())))
                         .toList();
     }
 
@@ -64,8 +64,8 @@ public class PassportImportBean {
                 .filter(one -> pack.isEmpty() || one.pack().id().equals(pack))
                 .findFirst();
         return chosen.isEmpty()
-                ? shell.refuse(shell.say("passports.no-pack"))
-                : download("passports.csv", "text/csv", PassportFile.template(chosen.get()));
+                ? consolePageContext.refuse(consolePageContext.say("passports.no-pack"))
+                : download("passports.csv", "text/csv", PassportImportFile.template(chosen.get()));
     }
 
     public @Nullable String register() throws IOException {

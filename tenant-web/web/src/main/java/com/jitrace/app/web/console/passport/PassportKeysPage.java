@@ -7,7 +7,7 @@ import com.jitrace.app.passport.grant.PassportGrant;
 import com.jitrace.app.passport.grant.PassportGrantService;
 import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -24,7 +24,7 @@ public class PassportKeysPage {
     private final SaveResultMessages saveResultMessages;
     private final CurrentUser user;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private String holder = "";
     private String audience = "";
     private String subject = "";
@@ -39,12 +39,12 @@ public class PassportKeysPage {
             SaveResultMessages saveResultMessages,
             CurrentUser user,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.passportGrantService = passportGrantService;
         this.saveResultMessages = saveResultMessages;
         this.user = user;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public boolean isOffered() {
@@ -59,7 +59,7 @@ public class PassportKeysPage {
     }
 
     public String audienceOf(PassportGrant grant) {
-        return shell.say("passports.audience." + grant.getAudience());
+        return consolePageContext.say("passports.audience." + grant.getAudience());
     }
 
     /** The key that this request has made, or "". */
@@ -84,13 +84,13 @@ public class PassportKeysPage {
     }
 
     public String confirm(String id) {
-        return shell.go(
+        return consolePageContext.go(
                 "passportkeys",
                 passportGrantService.confirm(id) ? "passports.grant-confirmed" : "passports.revoked-already");
     }
 
     public String revoke(String id) {
-        return shell.go(
+        return consolePageContext.go(
                 "passportkeys", passportGrantService.revoke(id) ? "passports.revoked" : "passports.revoked-already");
     }
 

@@ -4,9 +4,9 @@ import com.jitrace.app.passport.author.PassportPermit;
 import com.jitrace.app.passport.author.PassportPermitService;
 import com.jitrace.app.passport.writing.PassportService;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.web.console.insight.TraceNames;
+import com.jitrace.app.web.console.insight.DisplayNameLookup;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.spi.PassportField;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -29,22 +29,22 @@ public class PassportPermitBean {
 
     private final PassportPermitService passportPermitService;
     private final PassportService passportService;
-    private final TraceNames names;
+    private final DisplayNameLookup displayNameLookup;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     PassportPermitBean(
             PassportPermitService passportPermitService,
             PassportService passportService,
-            TraceNames names,
+            DisplayNameLookup displayNameLookup,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.passportPermitService = passportPermitService;
         this.passportService = passportService;
-        this.names = names;
+        this.displayNameLookup = displayNameLookup;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public List<PassportPermit> permits() {
@@ -55,7 +55,7 @@ public class PassportPermitBean {
     }
 
     public String partner(PassportPermit permit) {
-        return names.party(permit.party());
+        return displayNameLookup.party(permit.party());
     }
 
     /** The chapters in which it has fields. */
@@ -75,7 +75,7 @@ public class PassportPermitBean {
                         .map(chapter -> new OfferedChapter(
                                 declared.pack().id() + "-" + chapter.titleKey(),
                                 declared.words(chapter.titleKey())
-                                        .in(shell.text().language()),
+                                        .in(consolePageContext.text().language()),
                                 declared.pack().id(),
                                 chapter.fields().stream().map(PassportField::id).toList())))
                 .toList();
@@ -88,7 +88,7 @@ public class PassportPermitBean {
     public @Nullable String save() {
         List<OfferedChapter> ticked = chapters().stream().filter(this::isTicked).toList();
         return ticked.stream().map(OfferedChapter::pack).distinct().count() != 1
-                ? shell.refuse(shell.say("passports.permit-chapters"))
+                ? consolePageContext.refuse(consolePageContext.say("passports.permit-chapters"))
                 : store(new PassportPermit(
                         party,
                         ticked.getFirst().pack(),
@@ -103,8 +103,8 @@ public class PassportPermitBean {
     private @Nullable String store(PassportPermit permit) {
         List<FieldFault> faults = passportPermitService.permit(permit);
         return faults.isEmpty()
-                ? shell.go("passportkeys", "passports.permit-saved")
-                : shell.refuse(faults.getFirst().in(shell.text()));
+                ? consolePageContext.go("passportkeys", "passports.permit-saved")
+                : consolePageContext.refuse(faults.getFirst().in(consolePageContext.text()));
     }
 
     public String getParty() {

@@ -3,9 +3,9 @@ package com.jitrace.app.web.console.passport;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.passport.author.PassportAuthor;
 import com.jitrace.app.passport.reading.PassportListService;
-import com.jitrace.app.web.console.insight.TraceNames;
+import com.jitrace.app.web.console.insight.DisplayNameLookup;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -22,17 +22,17 @@ import org.jspecify.annotations.Nullable;
 public class PassportsPage {
     private final PassportListService passportListService;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable List<PassportAuthor> authors;
     private @Nullable List<PassportListService.PassportRow> drafts;
-    private final TraceNames names;
+    private final DisplayNameLookup displayNameLookup;
 
     @Inject
-    PassportsPage(PassportListService passportListService, PageAddress pageAddress, Shell shell, TraceNames names) {
-        this.names = names;
+    PassportsPage(PassportListService passportListService, PageAddress pageAddress, ConsolePageContext consolePageContext, DisplayNameLookup displayNameLookup) {
+        this.displayNameLookup = displayNameLookup;
         this.passportListService = passportListService;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public RowSource<PassportLine> rows() {
@@ -40,16 +40,16 @@ public class PassportsPage {
     }
 
     public String about(PassportListService.PassportRow row) {
-        return shell.say("passports.granularity." + row.granularity().id()) + " "
+        return consolePageContext.say("passports.granularity." + row.granularity().id()) + " "
                 + switch (row.granularity()) {
                     case MODEL -> row.gtin();
                     case BATCH -> row.qualifier();
-                    case ITEM -> shell.items(row.qualifier());
+                    case ITEM -> consolePageContext.items(row.qualifier());
                 };
     }
 
     public String state(PassportListService.PassportRow row) {
-        return shell.say(
+        return consolePageContext.say(
                 "passports.state." + (row.archived() && row.state().equals("FINAL") ? "ARCHIVED" : row.state()));
     }
 
@@ -75,7 +75,7 @@ public class PassportsPage {
         return authors()
                 .flatMap(author -> author
                         .permit()
-                        .map(permit -> shell.say(
+                        .map(permit -> consolePageContext.say(
                                 permit.modelsAndLots() ? "passports.permitted-all" : "passports.permitted-items",
                                 author.publisher().name(),
                                 permit.fields().size()))
@@ -98,12 +98,12 @@ public class PassportsPage {
                 .map(row -> new PassportLine(
                         row,
                         Optional.ofNullable(missing.get(row.key()))
-                                .map(count -> shell.say("passports.missing-short", count))
+                                .map(count -> consolePageContext.say("passports.missing-short", count))
                                 .orElse("")))
                 .toList();
     }
 
     public String author(PassportListService.PassportRow row) {
-        return names.party(row.writtenBy());
+        return displayNameLookup.party(row.writtenBy());
     }
 }

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.quality;
 
 import com.jitrace.app.supply.quality.NoticeHandlingService;
 import com.jitrace.app.supply.recall.RecallNotice;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -16,7 +16,7 @@ public class NoticeHandlingBean {
     private final QualityNoticePage page;
     private final NoticeHandlingService noticeHandlingService;
     private final RecallTextsBean wordsForm;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private String reason = "";
     private String remedy = "";
     private String closing = "";
@@ -26,11 +26,11 @@ public class NoticeHandlingBean {
             QualityNoticePage page,
             NoticeHandlingService noticeHandlingService,
             RecallTextsBean wordsForm,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.page = page;
         this.noticeHandlingService = noticeHandlingService;
         this.wordsForm = wordsForm;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public @Nullable String hold() {
@@ -40,7 +40,7 @@ public class NoticeHandlingBean {
     public @Nullable String recall() {
         Optional<RecallNotice> notice = wordsForm.notice(reason, remedy);
         if (notice.isEmpty()) {
-            return shell.refuse(shell.say("recalls.words", RecallsPage.CHARACTERS_MAX));
+            return consolePageContext.refuse(consolePageContext.say("recalls.words", RecallsPage.CHARACTERS_MAX));
         }
         return tell(noticeHandlingService.askRecall(page.id(), notice.get()), "quality.recall-done");
     }
@@ -52,10 +52,10 @@ public class NoticeHandlingBean {
     @Nullable
     String tell(NoticeHandlingService.Outcome outcome, String key) {
         if (outcome instanceof NoticeHandlingService.Done done) {
-            return shell.go("qualitynotice", key, done.made().size()) + "&id=" + page.id();
+            return consolePageContext.go("qualitynotice", key, done.made().size()) + "&id=" + page.id();
         }
         String why = outcome instanceof NoticeHandlingService.NotDone not ? not.code() : "quality.none";
-        return shell.refuse(shell.say(why));
+        return consolePageContext.refuse(consolePageContext.say(why));
     }
 
     public String getReason() {

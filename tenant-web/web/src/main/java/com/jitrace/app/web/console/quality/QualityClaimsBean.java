@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.quality;
 
 import com.jitrace.app.supply.quality.QualityClaimService;
 import com.jitrace.app.supply.quality.QualityClaimView;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -15,15 +15,15 @@ import org.jspecify.annotations.Nullable;
 public class QualityClaimsBean {
     private final QualityNoticePage page;
     private final QualityClaimService qualityClaimService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable List<QualityClaimView> claims;
     private String days = String.valueOf(QualityClaimService.USUAL_ANSWER_DAYS);
 
     @Inject
-    QualityClaimsBean(QualityNoticePage page, QualityClaimService qualityClaimService, Shell shell) {
+    QualityClaimsBean(QualityNoticePage page, QualityClaimService qualityClaimService, ConsolePageContext consolePageContext) {
         this.page = page;
         this.qualityClaimService = qualityClaimService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public List<QualityClaimView> claims() {
@@ -41,8 +41,8 @@ public class QualityClaimsBean {
         QualityClaimService.Outcome outcome =
                 qualityClaimService.send(page.id(), days.matches("[0-9]{1,3}") ? Integer.parseInt(days) : 0);
         return outcome == QualityClaimService.Outcome.SENT
-                ? shell.go("qualitynotice", "quality.send.SENT") + "&id=" + page.id()
-                : shell.refuse(shell.say("quality.send." + outcome));
+                ? consolePageContext.go("qualitynotice", "quality.send.SENT") + "&id=" + page.id()
+                : consolePageContext.refuse(consolePageContext.say("quality.send." + outcome));
     }
 
     public String getDays() {

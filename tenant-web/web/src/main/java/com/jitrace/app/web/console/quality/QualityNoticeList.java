@@ -5,8 +5,8 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.quality.QualityClaimService;
 import com.jitrace.app.supply.quality.QualityNotice;
 import com.jitrace.app.supply.quality.QualityNoticeViewService;
-import com.jitrace.app.web.console.insight.TraceNames;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.insight.DisplayNameLookup;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -21,23 +21,23 @@ import org.jspecify.annotations.Nullable;
 public class QualityNoticeList {
     private final QualityNoticeViewService qualityNoticeViewService;
     private final QualityClaimService qualityClaimService;
-    private final TraceNames names;
+    private final DisplayNameLookup displayNameLookup;
     private final CurrentUser user;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable List<Row> rows;
 
     @Inject
     QualityNoticeList(
             QualityNoticeViewService qualityNoticeViewService,
             QualityClaimService qualityClaimService,
-            TraceNames names,
+            DisplayNameLookup displayNameLookup,
             CurrentUser user,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.qualityNoticeViewService = qualityNoticeViewService;
         this.qualityClaimService = qualityClaimService;
-        this.names = names;
+        this.displayNameLookup = displayNameLookup;
         this.user = user;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public record Row(
@@ -60,12 +60,12 @@ public class QualityNoticeList {
         return new Row(
                 notice.id(),
                 notice.about(),
-                shell.say("quality.severity." + notice.finding().severity()),
-                notice.fromParty().isEmpty() ? notice.writtenByName() : names.party(notice.fromParty()),
-                shell.minute(notice.enteredAt()),
-                shell.say(QualityNoticePage.stateKey(notice, qualityNoticeViewService.readRecall(notice))),
+                consolePageContext.say("quality.severity." + notice.finding().severity()),
+                notice.fromParty().isEmpty() ? notice.writtenByName() : displayNameLookup.party(notice.fromParty()),
+                consolePageContext.minute(notice.enteredAt()),
+                consolePageContext.say(QualityNoticePage.stateKey(notice, qualityNoticeViewService.readRecall(notice))),
                 standings.stream()
-                        .map(one -> one.supplier() + ": " + shell.say("quality.claim." + one.state()))
+                        .map(one -> one.supplier() + ": " + consolePageContext.say("quality.claim." + one.state()))
                         .toList());
     }
 }

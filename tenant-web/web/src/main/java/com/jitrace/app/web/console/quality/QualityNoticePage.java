@@ -3,13 +3,13 @@ package com.jitrace.app.web.console.quality;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.hold.StandardHoldReasons;
-import com.jitrace.app.supply.quality.NoticeGoods;
-import com.jitrace.app.supply.quality.NoticeRecallState;
+import com.jitrace.app.supply.quality.QualityNoticeGoods;
+import com.jitrace.app.supply.quality.QualityNoticeRecallState;
 import com.jitrace.app.supply.quality.QualityNotice;
 import com.jitrace.app.supply.quality.QualityNoticeViewService;
 import com.jitrace.app.supply.trace.TraceOrigin;
-import com.jitrace.app.web.console.insight.TraceNames;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.insight.DisplayNameLookup;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.trace.ImpactWording;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -25,8 +25,8 @@ public class QualityNoticePage {
     private final QualityNoticeViewService qualityNoticeViewService;
     private final ImpactWording impactWording;
     private final CurrentUser user;
-    private final Shell shell;
-    private final TraceNames names;
+    private final ConsolePageContext consolePageContext;
+    private final DisplayNameLookup displayNameLookup;
     private @Nullable Optional<QualityNoticeViewService.View> view;
 
     @Inject
@@ -34,13 +34,13 @@ public class QualityNoticePage {
             QualityNoticeViewService qualityNoticeViewService,
             ImpactWording impactWording,
             CurrentUser user,
-            Shell shell,
-            TraceNames names) {
+            ConsolePageContext consolePageContext,
+            DisplayNameLookup displayNameLookup) {
         this.qualityNoticeViewService = qualityNoticeViewService;
         this.impactWording = impactWording;
         this.user = user;
-        this.shell = shell;
-        this.names = names;
+        this.consolePageContext = consolePageContext;
+        this.displayNameLookup = displayNameLookup;
     }
 
     public record Step(String what, String by, String when, String words) {}
@@ -49,7 +49,7 @@ public class QualityNoticePage {
     public record Told(String manufacturer, String when) {}
 
     public String id() {
-        return shell.parameter("id");
+        return consolePageContext.parameter("id");
     }
 
     private Optional<QualityNoticeViewService.View> view() {
@@ -76,10 +76,10 @@ public class QualityNoticePage {
     }
 
     public String state() {
-        return shell.say(stateKey(notice(), qualityNoticeViewService.readRecall(notice())));
+        return consolePageContext.say(stateKey(notice(), qualityNoticeViewService.readRecall(notice())));
     }
 
-    static String stateKey(QualityNotice notice, NoticeRecallState recall) {
+    static String stateKey(QualityNotice notice, QualityNoticeRecallState recall) {
         if (notice.endedAt() > 0 && notice.isOpen()) {
             return "quality.state.ended";
         }
@@ -90,34 +90,34 @@ public class QualityNoticePage {
     }
 
     public String severity() {
-        return shell.say("quality.severity." + notice().finding().severity());
+        return consolePageContext.say("quality.severity." + notice().finding().severity());
     }
 
     public String from() {
-        return notice().fromParty().isEmpty() ? notice().writtenByName() : names.party(notice().fromParty());
+        return notice().fromParty().isEmpty() ? notice().writtenByName() : displayNameLookup.party(notice().fromParty());
     }
 
     public String when() {
-        return shell.minute(notice().writtenAt());
+        return consolePageContext.minute(notice().writtenAt());
     }
 
     public String words() {
-        return StandardHoldReasons.translated(notice().finding().words(), shell.text());
+        return StandardHoldReasons.translated(notice().finding().words(), consolePageContext.text());
     }
 
     public String todo() {
-        return StandardHoldReasons.translated(notice().finding().remedy(), shell.text());
+        return StandardHoldReasons.translated(notice().finding().remedy(), consolePageContext.text());
     }
 
     public List<String> items() {
         return view().orElseThrow().goods().items().stream()
-                .limit(NoticeGoods.STRETCHES_MAX)
+                .limit(QualityNoticeGoods.STRETCHES_MAX)
                 .map(TraceOrigin.Stretch::name)
                 .toList();
     }
 
     public boolean hasMoreItems() {
-        return view().orElseThrow().goods().items().size() > NoticeGoods.STRETCHES_MAX;
+        return view().orElseThrow().goods().items().size() > QualityNoticeGoods.STRETCHES_MAX;
     }
 
     public List<ImpactWording.Line> lines() {
@@ -127,9 +127,9 @@ public class QualityNoticePage {
     public List<Step> steps() {
         return view().orElseThrow().steps().stream()
                 .map(step -> new Step(
-                        shell.say("quality.step." + step.state()),
+                        consolePageContext.say("quality.step." + step.state()),
                         step.byName(),
-                        shell.minute(step.doneAt()),
+                        consolePageContext.minute(step.doneAt()),
                         step.words()))
                 .toList();
     }
@@ -138,7 +138,7 @@ public class QualityNoticePage {
         return view().orElseThrow().told().stream()
                 .map(one -> new Told(
                         one.manufacturer(),
-                        one.toldAt() == 0 ? shell.say("quality.not-told") : shell.minute(one.toldAt())))
+                        one.toldAt() == 0 ? consolePageContext.say("quality.not-told") : consolePageContext.minute(one.toldAt())))
                 .toList();
     }
 

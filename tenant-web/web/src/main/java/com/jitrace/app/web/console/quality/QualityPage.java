@@ -7,7 +7,7 @@ import com.jitrace.app.supply.quality.FaultDescription;
 import com.jitrace.app.supply.quality.FaultSeverity;
 import com.jitrace.app.supply.quality.QualityClaimService;
 import com.jitrace.app.supply.quality.QualityNoticeService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public class QualityPage {
     private final QualityNoticeService qualityNoticeService;
     private final CurrentUser user;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final QualityClaimService qualityClaimService;
 
     private boolean sent = true;
@@ -32,11 +32,11 @@ public class QualityPage {
     QualityPage(
             QualityNoticeService qualityNoticeService,
             CurrentUser user,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             QualityClaimService qualityClaimService) {
         this.qualityNoticeService = qualityNoticeService;
         this.user = user;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
         this.qualityClaimService = qualityClaimService;
     }
 
@@ -58,24 +58,24 @@ public class QualityPage {
         try {
             finding = new FaultDescription(words.trim(), remedy.trim(), FaultSeverity.valueOf(severity));
         } catch (IllegalArgumentException e) {
-            return shell.refuse(shell.say(
+            return consolePageContext.refuse(consolePageContext.say(
                     "quality.words", FaultDescription.WORDS_CHARACTERS_MAX, FaultDescription.REMEDY_CHARACTERS_MAX));
         }
         QualityNoticeService.Outcome outcome = qualityNoticeService.give(getOf(), finding);
         if (outcome instanceof QualityNoticeService.NotGiven not) {
-            return shell.refuse(shell.say(not.code(), not.argument()));
+            return consolePageContext.refuse(consolePageContext.say(not.code(), not.argument()));
         }
         QualityNoticeService.Given given = (QualityNoticeService.Given) outcome;
         boolean told = sent
                 && !isSupplier()
                 && qualityClaimService.send(given.id(), QualityClaimService.USUAL_ANSWER_DAYS)
                         == QualityClaimService.Outcome.SENT;
-        return shell.go("quality", told ? "quality.done-sent" : "quality.done", given.items());
+        return consolePageContext.go("quality", told ? "quality.done-sent" : "quality.done", given.items());
     }
 
     /** A trace names the goods in its link. */
     public String getOf() {
-        return of == null ? shell.parameter("about") : of;
+        return of == null ? consolePageContext.parameter("about") : of;
     }
 
     public void setOf(@Nullable String of) {

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.quality;
 
 import com.jitrace.app.supply.recall.RecallAnswerService;
 import com.jitrace.app.supply.recall.RecallProgress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -18,13 +18,13 @@ public class QuestionsPage {
     private static final Pattern ANSWER = Pattern.compile("([0-9a-f]{32}) ([0-9]{1,18}) (HELD|BACK)");
 
     private final RecallAnswerService recallAnswerService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable List<RecallAnswerService.HolderQuestion> questions;
 
     @Inject
-    QuestionsPage(RecallAnswerService recallAnswerService, Shell shell) {
+    QuestionsPage(RecallAnswerService recallAnswerService, ConsolePageContext consolePageContext) {
         this.recallAnswerService = recallAnswerService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public List<RecallAnswerService.HolderQuestion> all() {
@@ -37,7 +37,7 @@ public class QuestionsPage {
     /** The brand's words in this page's language. */
     public String words(RecallAnswerService.HolderQuestion question) {
         return question.notice()
-                .map(notice -> notice.in(shell.text()))
+                .map(notice -> notice.in(consolePageContext.text()))
                 .map(notice -> notice.reason() + " · " + notice.remedy())
                 .orElse("");
     }
@@ -55,7 +55,7 @@ public class QuestionsPage {
                                 said.group(1),
                                 Long.parseLong(said.group(2)),
                                 RecallProgress.Answer.valueOf(said.group(3)))
-                ? shell.go("questions", "questions.answered")
-                : shell.refuse(shell.say("questions.gone"));
+                ? consolePageContext.go("questions", "questions.answered")
+                : consolePageContext.refuse(consolePageContext.say("questions.gone"));
     }
 }

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.quality;
 
 import com.jitrace.app.supply.recall.ContentRecallService;
 import com.jitrace.app.supply.recall.RecallNotice;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class RecallContentsPage {
     private final ContentRecallService contentRecallService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     private RecallTextsBean wordsForm;
@@ -25,27 +25,27 @@ public class RecallContentsPage {
     private String confirmation = "";
 
     @Inject
-    RecallContentsPage(ContentRecallService contentRecallService, Shell shell) {
+    RecallContentsPage(ContentRecallService contentRecallService, ConsolePageContext consolePageContext) {
         this.contentRecallService = contentRecallService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public @Nullable String recall() {
         if (of.isBlank() || !confirmation.trim().equals(of.trim())) {
-            return shell.refuse(shell.say("recalls.contents.not-confirmed"));
+            return consolePageContext.refuse(consolePageContext.say("recalls.contents.not-confirmed"));
         }
         Optional<RecallNotice> notice = wordsForm.notice(reason, remedy);
         if (notice.isEmpty()) {
-            return shell.refuse(shell.say("recalls.words", RecallsPage.CHARACTERS_MAX));
+            return consolePageContext.refuse(consolePageContext.say("recalls.words", RecallsPage.CHARACTERS_MAX));
         }
         ContentRecallService.Asking asking = contentRecallService.ask(of.trim(), notice.get());
         return asking instanceof ContentRecallService.Asked asked
-                ? shell.go(
+                ? consolePageContext.go(
                         "recalls",
                         "recalls.contents.asked",
                         asked.items(),
                         asked.approvalIds().size())
-                : shell.refuse(shell.say(((ContentRecallService.NotAsked) asking).code()));
+                : consolePageContext.refuse(consolePageContext.say(((ContentRecallService.NotAsked) asking).code()));
     }
 
     public String getOf() {

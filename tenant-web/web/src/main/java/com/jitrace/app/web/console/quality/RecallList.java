@@ -5,7 +5,7 @@ import com.jitrace.app.supply.recall.RecallAnswerService;
 import com.jitrace.app.supply.recall.RecallProgress;
 import com.jitrace.app.supply.recall.RecallService;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -28,7 +28,7 @@ public class RecallList {
     private final RecallAnswerService recallAnswerService;
     private final GoodsNameQueries goodsNameQueries;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable List<RecallService.Published> all;
     private @Nullable List<RecallProgress> opened;
     private @Nullable List<RecallService.Requested> waiting;
@@ -39,12 +39,12 @@ public class RecallList {
             RecallAnswerService recallAnswerService,
             GoodsNameQueries goodsNameQueries,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.recallService = recallService;
         this.recallAnswerService = recallAnswerService;
         this.goodsNameQueries = goodsNameQueries;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public List<RecallService.Published> all() {
@@ -56,7 +56,7 @@ public class RecallList {
 
     /** What is wrong with the goods, in the user's language if the brand has translated it. */
     public String reason(RecallService.Published recall) {
-        return recall.notice().map(notice -> notice.in(shell.text()).reason()).orElse("");
+        return recall.notice().map(notice -> notice.in(consolePageContext.text()).reason()).orElse("");
     }
 
     public String products(RecallService.Published recall) {
@@ -100,7 +100,7 @@ public class RecallList {
 
     private HolderLine line(Map.Entry<String, Long> items, String answer) {
         return new HolderLine(
-                goodsNameQueries.parties().getOrDefault(items.getKey(), shell.say("insight.other-partner")),
+                goodsNameQueries.parties().getOrDefault(items.getKey(), consolePageContext.say("insight.other-partner")),
                 items.getValue(),
                 answer);
     }
@@ -128,7 +128,7 @@ public class RecallList {
                 .map(one -> recallService.askToLift(List.of(one.scope())))
                 .orElseGet(() -> new RecallService.NotAsked("recall.unknown-goods"));
         return asking instanceof RecallService.NotAsked not
-                ? shell.refuse(shell.say(not.code()))
-                : shell.go("recalls", "recalls.lift-asked");
+                ? consolePageContext.refuse(consolePageContext.say(not.code()))
+                : consolePageContext.go("recalls", "recalls.lift-asked");
     }
 }

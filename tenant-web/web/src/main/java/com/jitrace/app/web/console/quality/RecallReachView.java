@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.quality;
 
-import com.jitrace.app.consumer.message.RecallReach;
+import com.jitrace.app.consumer.message.RecallOwnerCounts;
 import com.jitrace.app.consumer.message.RecallReachService;
 import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public class RecallReachView {
     private final RecallReachService recallReachService;
     private final PageAddress pageAddress;
-    private @Nullable List<RecallReach> opened;
+    private @Nullable List<RecallOwnerCounts> opened;
 
     @Inject
     RecallReachView(RecallReachService recallReachService, PageAddress pageAddress) {
@@ -23,7 +23,7 @@ public class RecallReachView {
         this.pageAddress = pageAddress;
     }
 
-    public List<RecallReach> opened() {
+    public List<RecallOwnerCounts> opened() {
         if (opened == null) {
             opened = recallReachService.count(pageAddress.number("id", -1)).stream()
                     .toList();

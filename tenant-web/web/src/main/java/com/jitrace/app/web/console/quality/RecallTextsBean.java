@@ -5,7 +5,7 @@ import com.jitrace.app.supply.recall.RecallMarketService;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.chain.entry.Scope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -32,13 +32,13 @@ public class RecallTextsBean {
     private final Map<List<Scope>, List<RecallMarketService.RecallMarket>> markets = new HashMap<>();
     private final RecallMarketService recallMarketService;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    RecallTextsBean(RecallMarketService recallMarketService, PageAddress pageAddress, Shell shell) {
+    RecallTextsBean(RecallMarketService recallMarketService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.recallMarketService = recallMarketService;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** Empty when a reason or remedy is missing or too long; a language needs both or none. */
@@ -75,7 +75,7 @@ public class RecallTextsBean {
 
     public Language firstLanguage() {
         return Language.ofTag(pageAddress.text("language-first"))
-                .orElse(shell.text().language());
+                .orElse(consolePageContext.text().language());
     }
 
     /** The languages of the markets, then the console's and those that were filled in. */
@@ -88,7 +88,7 @@ public class RecallTextsBean {
                             market.language(),
                             market.countries().stream()
                                     .map(code -> Regions.countryName(
-                                            code, shell.text().language()))
+                                            code, consolePageContext.text().language()))
                                     .collect(Collectors.joining(", "))));
         }
         Stream.concat(Language.CONSOLE.stream(), filledRows().stream().flatMap(row -> Language.ofTag(row).stream()))

@@ -6,7 +6,7 @@ import com.jitrace.app.goods.custody.RecalledGoodsService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.Dependent;
@@ -22,13 +22,13 @@ public class RecalledGoodsTodoSource implements TodoSource {
 
     private final RecalledGoodsService recalledGoodsService;
     private final ProductCatalogue productCatalogue;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    RecalledGoodsTodoSource(RecalledGoodsService recalledGoodsService, ProductCatalogue productCatalogue, Shell shell) {
+    RecalledGoodsTodoSource(RecalledGoodsService recalledGoodsService, ProductCatalogue productCatalogue, ConsolePageContext consolePageContext) {
         this.recalledGoodsService = recalledGoodsService;
         this.productCatalogue = productCatalogue;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @Override
@@ -55,7 +55,7 @@ public class RecalledGoodsTodoSource implements TodoSource {
                 .find(notice.brand(), notice.product())
                 .map(Product::name)
                 .orElse("");
-        return shell.say(
+        return consolePageContext.say(
                 "home.recalled",
                 items,
                 product,

@@ -8,7 +8,7 @@ import com.jitrace.app.supply.recall.RecalledSale;
 import com.jitrace.app.supply.recall.RecalledSaleService;
 import com.jitrace.app.web.console.insight.DisplayTexts;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -23,7 +23,7 @@ public class RecalledSaleList {
     private final CurrentUser user;
     private final DisplayTexts displayTexts;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable List<RecalledSale> rows;
 
     @Inject
@@ -32,12 +32,12 @@ public class RecalledSaleList {
             CurrentUser user,
             DisplayTexts displayTexts,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.sales = sales;
         this.user = user;
         this.displayTexts = displayTexts;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** A recall's page lists that recall's sales; a partner's questions list those that it has recorded. */
@@ -69,12 +69,12 @@ public class RecalledSaleList {
     }
 
     public String items(RecalledSale sale) {
-        return shell.items(
+        return consolePageContext.items(
                 ItemRangeOrUnit.items(sale.ref(), sale.first(), sale.last()).toString());
     }
 
     public String place(RecalledSale sale) {
-        return Regions.withCity(sale.city(), sale.region(), shell.text().language());
+        return Regions.withCity(sale.city(), sale.region(), consolePageContext.text().language());
     }
 
     public String seller(RecalledSale sale) {

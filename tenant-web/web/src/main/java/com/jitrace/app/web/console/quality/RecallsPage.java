@@ -5,7 +5,7 @@ import com.jitrace.app.supply.recall.RecallImpact;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.supply.recall.RecallService;
 import com.jitrace.app.web.console.insight.DisplayTexts;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.trace.ImpactWording;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Ranges;
@@ -34,7 +34,7 @@ public class RecallsPage {
     private final RecallService recallService;
     private final DisplayTexts displayTexts;
     private final RecallTextsBean words;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     private String product = "";
     private String batch = "";
@@ -47,17 +47,17 @@ public class RecallsPage {
     private @Nullable RecallImpact effect;
 
     @Inject
-    RecallsPage(RecallService recallService, DisplayTexts displayTexts, RecallTextsBean words, Shell shell) {
+    RecallsPage(RecallService recallService, DisplayTexts displayTexts, RecallTextsBean words, ConsolePageContext consolePageContext) {
         this.recallService = recallService;
         this.displayTexts = displayTexts;
         this.words = words;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
     void begin() {
-        product = shell.parameter("product");
-        Matcher item = ITEM.matcher(shell.parameter("item"));
+        product = consolePageContext.parameter("product");
+        Matcher item = ITEM.matcher(consolePageContext.parameter("item"));
         if (item.matches()) {
             batch = item.group(1);
             first = Integer.valueOf(item.group(2));
@@ -67,26 +67,26 @@ public class RecallsPage {
     /** Shows the effect of the recall; writes nothing. */
     public @Nullable String simulate() {
         effect = recallService.simulate(scopes()).orElse(null);
-        return effect == null ? shell.refuse(shell.say("recalls.choose")) : null;
+        return effect == null ? consolePageContext.refuse(consolePageContext.say("recalls.choose")) : null;
     }
 
     public @Nullable String recall() {
         List<Scope> scopes = scopes();
         if (scopes.isEmpty()) {
-            return shell.refuse(shell.say("recalls.choose"));
+            return consolePageContext.refuse(consolePageContext.say("recalls.choose"));
         }
         effect = recallService.simulate(scopes).orElse(null);
         if (!confirmation.trim().equalsIgnoreCase(word())) {
-            return shell.refuseAt("confirmation", shell.say("recalls.not-confirmed", word()));
+            return consolePageContext.refuseAt("confirmation", consolePageContext.say("recalls.not-confirmed", word()));
         }
         Optional<RecallNotice> notice = words.notice(reason, remedy);
         if (notice.isEmpty()) {
-            return shell.refuseAt(reason.isBlank() ? "reason" : "remedy", shell.say("recalls.words", CHARACTERS_MAX));
+            return consolePageContext.refuseAt(reason.isBlank() ? "reason" : "remedy", consolePageContext.say("recalls.words", CHARACTERS_MAX));
         }
         String lacking = words.lacking(scopes, notice.get());
         return recallService.ask(scopes, notice.get()) instanceof RecallService.NotAsked not
-                ? shell.refuse(shell.say(not.code()))
-                : shell.go("recalls", lacking.isEmpty() ? "recalls.asked" : "recalls.asked-lacking", lacking);
+                ? consolePageContext.refuse(consolePageContext.say(not.code()))
+                : consolePageContext.go("recalls", lacking.isEmpty() ? "recalls.asked" : "recalls.asked-lacking", lacking);
     }
 
     public List<Scope> scopes() {
@@ -126,17 +126,17 @@ public class RecallsPage {
         }
         long lots = scopes().stream().filter(Scope.OfLot.class::isInstance).count();
         List<ImpactWording.Line> lines = new ArrayList<>();
-        lines.add(new ImpactWording.Line(shell.say("recalls.reach.items"), known.items()));
-        lines.add(new ImpactWording.Line(shell.say("recalls.reach.lots"), lots > 1 ? lots : 0));
-        lines.add(new ImpactWording.Line(shell.say("recalls.reach.sold"), known.soldItems()));
+        lines.add(new ImpactWording.Line(consolePageContext.say("recalls.reach.items"), known.items()));
+        lines.add(new ImpactWording.Line(consolePageContext.say("recalls.reach.lots"), lots > 1 ? lots : 0));
+        lines.add(new ImpactWording.Line(consolePageContext.say("recalls.reach.sold"), known.soldItems()));
         new TreeMap<>(known.sold())
                 .forEach((region, items) -> lines.add(new ImpactWording.Line("– " + place(region), items)));
-        lines.add(new ImpactWording.Line(shell.say("recalls.reach.held"), known.heldItems()));
+        lines.add(new ImpactWording.Line(consolePageContext.say("recalls.reach.held"), known.heldItems()));
         holders(known).forEach((name, items) -> lines.add(new ImpactWording.Line("– " + name, items)));
-        lines.add(new ImpactWording.Line(shell.say("recalls.reach.on-the-way"), known.onTheWay()));
-        lines.add(new ImpactWording.Line(shell.say("recalls.reach.not-released"), known.notReleased()));
-        lines.add(new ImpactWording.Line(shell.say("recalls.reach.built-in"), known.builtIn()));
-        lines.add(new ImpactWording.Line(shell.say("recalls.reach.cancelled"), known.cancelled()));
+        lines.add(new ImpactWording.Line(consolePageContext.say("recalls.reach.on-the-way"), known.onTheWay()));
+        lines.add(new ImpactWording.Line(consolePageContext.say("recalls.reach.not-released"), known.notReleased()));
+        lines.add(new ImpactWording.Line(consolePageContext.say("recalls.reach.built-in"), known.builtIn()));
+        lines.add(new ImpactWording.Line(consolePageContext.say("recalls.reach.cancelled"), known.cancelled()));
         return lines.stream()
                 .filter(line -> line.items() > 0 || line.equals(lines.getFirst()))
                 .toList();
@@ -144,8 +144,8 @@ public class RecallsPage {
 
     private String place(String region) {
         return region.isEmpty()
-                ? shell.say("recalls.reach.nowhere")
-                : Regions.name(region, shell.text().language());
+                ? consolePageContext.say("recalls.reach.nowhere")
+                : Regions.name(region, consolePageContext.text().language());
     }
 
     private Map<String, Long> holders(RecallImpact known) {

@@ -4,7 +4,7 @@ import com.jitrace.app.supply.receiving.GateClearingService;
 import com.jitrace.app.supply.receiving.GateOverrideService;
 import com.jitrace.app.supply.receiving.WaitingPartQueries;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.ListUrlState;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
@@ -21,7 +21,7 @@ public class AsidePage {
     private final WaitingPartQueries waitingPartQueries;
     private final GateClearingService gateClearingService;
     private final GateOverrideService gateOverrideService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final PageAddress pageAddress;
 
     @Inject
@@ -29,12 +29,12 @@ public class AsidePage {
             WaitingPartQueries waitingPartQueries,
             GateClearingService gateClearingService,
             GateOverrideService gateOverrideService,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             PageAddress pageAddress) {
         this.waitingPartQueries = waitingPartQueries;
         this.gateClearingService = gateClearingService;
         this.gateOverrideService = gateOverrideService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
         this.pageAddress = pageAddress;
     }
 
@@ -60,8 +60,8 @@ public class AsidePage {
                 ? gateOverrideService.askForPart(row, words)
                 : gateOverrideService.ask(row.replaceAll("[^0-9a-f]", ""), words);
         return asking instanceof GateOverrideService.NotAsked not
-                ? shell.refuse(shell.say(not.code()))
-                : shell.go("aside", "receiving.let-in-asked");
+                ? consolePageContext.refuse(consolePageContext.say(not.code()))
+                : consolePageContext.go("aside", "receiving.let-in-asked");
     }
 
     public @Nullable String sendBack() {
@@ -74,9 +74,9 @@ public class AsidePage {
 
     private @Nullable String tell(GateClearingService.Outcome outcome, String key) {
         return switch (outcome) {
-            case GateClearingService.Cleared done -> shell.go("aside", key, done.out(), done.in());
+            case GateClearingService.Cleared done -> consolePageContext.go("aside", key, done.out(), done.in());
             case GateClearingService.NotCleared not ->
-                shell.refuse(not.refusal().sentence(shell.text()));
+                consolePageContext.refuse(not.refusal().sentence(consolePageContext.text()));
         };
     }
 

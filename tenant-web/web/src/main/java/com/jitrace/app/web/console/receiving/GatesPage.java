@@ -7,7 +7,7 @@ import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.supply.gate.GateRequest;
 import com.jitrace.app.supply.gate.SamplingPlan;
 import com.jitrace.app.supply.receiving.ReceivingGateService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public class GatesPage {
     private final ReceivingGateService receivingGateService;
     private final ProductListQueries productListQueries;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     private String name = "";
     private String region = "";
@@ -32,10 +32,10 @@ public class GatesPage {
     private String[] products = {};
 
     @Inject
-    GatesPage(ReceivingGateService receivingGateService, ProductListQueries productListQueries, Shell shell) {
+    GatesPage(ReceivingGateService receivingGateService, ProductListQueries productListQueries, ConsolePageContext consolePageContext) {
         this.receivingGateService = receivingGateService;
         this.productListQueries = productListQueries;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public record Row(String id, String name, String place, String parts, String sampling, long decisions) {}
@@ -51,7 +51,7 @@ public class GatesPage {
                         productListQueries.names(view.products()).values().stream()
                                 .sorted()
                                 .collect(Collectors.joining(", ")),
-                        shell.say(
+                        consolePageContext.say(
                                 "receiving.sampling." + view.gate().sampling().plan(),
                                 view.gate().sampling().n()),
                         view.gate().decisions()))
@@ -67,18 +67,18 @@ public class GatesPage {
     public @Nullable String open() {
         SamplingPlan.Plan plan = SamplingPlan.Plan.valueOf(sampling);
         if (plan != SamplingPlan.Plan.NONE && (n < 1 || n > SamplingPlan.N_MAX)) {
-            return shell.refuse(shell.say("receiving.gate-sampling", SamplingPlan.N_MAX));
+            return consolePageContext.refuse(consolePageContext.say("receiving.gate-sampling", SamplingPlan.N_MAX));
         }
         List<String> regions = regions();
         if (regions.size() > 1) {
-            return shell.refuseAt(
+            return consolePageContext.refuseAt(
                     "region",
-                    shell.say(
+                    consolePageContext.say(
                             "goods.place-which",
                             region,
                             regions.stream()
                                     .map(code -> code + " · "
-                                            + Regions.name(code, shell.text().language()))
+                                            + Regions.name(code, consolePageContext.text().language()))
                                     .collect(Collectors.joining("; "))));
         }
         ReceivingGateService.Opening opening = receivingGateService.open(new GateRequest(
@@ -88,8 +88,8 @@ public class GatesPage {
                 Set.of(products),
                 plan == SamplingPlan.Plan.NONE ? SamplingPlan.NOTHING : new SamplingPlan(plan, n)));
         return opening instanceof ReceivingGateService.Opened
-                ? shell.go("gates", "receiving.gate-opened", name)
-                : shell.refuse(shell.say(((ReceivingGateService.NotOpened) opening).code()));
+                ? consolePageContext.go("gates", "receiving.gate-opened", name)
+                : consolePageContext.refuse(consolePageContext.say(((ReceivingGateService.NotOpened) opening).code()));
     }
 
     /** The typed region, else the regions with a city of that name. */
@@ -105,8 +105,8 @@ public class GatesPage {
 
     public @Nullable String close(String gate) {
         return receivingGateService.close(gate)
-                ? shell.go("gates", "receiving.gate-closed")
-                : shell.refuse(shell.say("receiving.no-gate"));
+                ? consolePageContext.go("gates", "receiving.gate-closed")
+                : consolePageContext.refuse(consolePageContext.say("receiving.no-gate"));
     }
 
     public List<String> plans() {

@@ -7,7 +7,7 @@ import com.jitrace.app.supply.hold.StandardHoldReasons;
 import com.jitrace.app.supply.receiving.PartHoldService;
 import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.trace.PartSourceView;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -23,7 +23,7 @@ public class PartHoldsBean {
     private final CurrentUser user;
     private final PartSourceView sources;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private String words = "";
     private @Nullable List<PartHold> holds;
 
@@ -33,12 +33,12 @@ public class PartHoldsBean {
             CurrentUser user,
             PartSourceView sources,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.sources = sources;
         this.partHoldService = partHoldService;
         this.user = user;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public List<PartHold> holds() {
@@ -61,14 +61,14 @@ public class PartHoldsBean {
     public String name(PartHold hold) {
         PartHold.Target target = hold.target();
         return target.scope().equals(PartHold.LOT)
-                ? shell.say("trace.lot")
+                ? consolePageContext.say("trace.lot")
                 : target.first() == target.last()
                         ? sources.name(target.target() + "/" + target.first())
-                        : new ItemNumberRange(target.target(), target.first(), target.last()).in(shell.text());
+                        : new ItemNumberRange(target.target(), target.first(), target.last()).in(consolePageContext.text());
     }
 
     public String reason(PartHold hold) {
-        return StandardHoldReasons.translated(hold.reason(), shell.text());
+        return StandardHoldReasons.translated(hold.reason(), consolePageContext.text());
     }
 
     public boolean mayLift(PartHold hold) {
@@ -78,11 +78,11 @@ public class PartHoldsBean {
 
     public @Nullable String lift() {
         if (words.isBlank() || words.length() > PartHoldService.REASON_CHARACTERS_MAX) {
-            return shell.refuseAt("words", shell.say("receiving.words"));
+            return consolePageContext.refuseAt("words", consolePageContext.say("receiving.words"));
         }
         return partHoldService.lift(pageAddress.text("row"), words.strip())
-                ? shell.go("aside", "receiving.lifted")
-                : shell.refuse(shell.say("receiving.not-lifted"));
+                ? consolePageContext.go("aside", "receiving.lifted")
+                : consolePageContext.refuse(consolePageContext.say("receiving.not-lifted"));
     }
 
     public String getWords() {

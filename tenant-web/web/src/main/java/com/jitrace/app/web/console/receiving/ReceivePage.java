@@ -11,7 +11,7 @@ import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.supply.receiving.GateScanService;
 import com.jitrace.app.supply.receiving.GateSnapshotService;
 import com.jitrace.app.supply.receiving.ReceivingGateService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -77,7 +77,7 @@ public class ReceivePage {
     private final GateScanService gateScanService;
     private final DecidedScanQueries decidedScanQueries;
     private final GateSnapshotService gateSnapshotService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     private String code = "";
     private @Nullable Answer answer;
@@ -88,12 +88,12 @@ public class ReceivePage {
             GateScanService gateScanService,
             DecidedScanQueries decidedScanQueries,
             GateSnapshotService gateSnapshotService,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.receivingGateService = receivingGateService;
         this.gateScanService = gateScanService;
         this.decidedScanQueries = decidedScanQueries;
         this.gateSnapshotService = gateSnapshotService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /**
@@ -118,7 +118,7 @@ public class ReceivePage {
 
     /** The gate in the address or the form, else the only one; "" = none is chosen yet. */
     public String getGate() {
-        String wanted = shell.parameter("gate");
+        String wanted = consolePageContext.parameter("gate");
         List<Choice> all = choices();
         return all.stream()
                 .map(Choice::id)
@@ -154,11 +154,11 @@ public class ReceivePage {
             answer = new Answer(
                     "MEASURE",
                     "?",
-                    shell.say("receiving.decision.MEASURE"),
-                    List.of(shell.say("receiving.measure-how")),
+                    consolePageContext.say("receiving.decision.MEASURE"),
+                    List.of(consolePageContext.say("receiving.measure-how")),
                     title(asked.product(), seen));
         } else {
-            return shell.refuse(shell.say("receiving.no-gate"));
+            return consolePageContext.refuse(consolePageContext.say("receiving.no-gate"));
         }
         return null;
     }
@@ -180,8 +180,8 @@ public class ReceivePage {
                 Stream.of(
                                 decided.ruleTexts().isEmpty() ? sentences(scan).stream() : ofReasons(scan).stream(),
                                 decided.ruleTexts().stream()
-                                        .map(text -> text.in(shell.text().language())),
-                                decided.findings().stream().map(one -> one.in(shell.text())))
+                                        .map(text -> text.in(consolePageContext.text().language())),
+                                decided.findings().stream().map(one -> one.in(consolePageContext.text())))
                         .flatMap(some -> some)
                         .toList(),
                 title(decided.product(), scan.seen()));
@@ -197,29 +197,29 @@ public class ReceivePage {
 
     private List<String> ofReasons(GateScan scan) {
         return scan.awaitsRecord()
-                ? List.of(shell.say("receiving.awaits-record"))
+                ? List.of(consolePageContext.say("receiving.awaits-record"))
                 : scan.unit().map(unit -> sentences(scan, unit)).orElseGet(() -> reasons(scan.reasons()));
     }
 
     private List<String> sentences(GateScan scan, GatePartUnit unit) {
-        List<String> all = new ArrayList<>(List.of(shell.say("receiving.unit-parts", unit.parts())));
+        List<String> all = new ArrayList<>(List.of(consolePageContext.say("receiving.unit-parts", unit.parts())));
         unit.ownOf(scan.reasons())
                 .forEach(reason -> all.add(
-                        shell.say((OF_UNITS.contains(reason) ? "receiving.unit." : "receiving.reason.") + reason)));
+                        consolePageContext.say((OF_UNITS.contains(reason) ? "receiving.unit." : "receiving.reason.") + reason)));
         unit.troubles()
-                .forEach(some -> all.add(shell.items(some.shown()) + ": " + String.join(" ", reasons(some.reasons()))));
+                .forEach(some -> all.add(consolePageContext.items(some.shown()) + ": " + String.join(" ", reasons(some.reasons()))));
         return all;
     }
 
     private List<String> reasons(List<GateRefusalReason> reasons) {
         return reasons.stream()
-                .map(reason -> shell.say("receiving.reason." + reason))
+                .map(reason -> consolePageContext.say("receiving.reason." + reason))
                 .toList();
     }
 
     /** The script has the same logic. */
     private String word(GateScan scan) {
-        return shell.say("receiving.decision." + (scan.awaitsSample() ? "SAMPLE_DUE" : scan.decision()));
+        return consolePageContext.say("receiving.decision." + (scan.awaitsSample() ? "SAMPLE_DUE" : scan.decision()));
     }
 
     private static String sign(GateVerdictKind decision) {
@@ -245,11 +245,11 @@ public class ReceivePage {
     }
 
     private Row row(DecidedScanQueries.View view) {
-        String when = shell.minute(view.scan().decidedAt());
+        String when = consolePageContext.minute(view.scan().decidedAt());
         String seen = view.scan().seen();
-        String title = title(view.product(), view.scan().item().isPresent() ? shell.items(seen) : seen);
+        String title = title(view.product(), view.scan().item().isPresent() ? consolePageContext.items(seen) : seen);
         if (view.scan().isGoodSample()) {
-            return new Row(when, title, "SAMPLED", "?", shell.say("receiving.decision.SAMPLED"), "", "");
+            return new Row(when, title, "SAMPLED", "?", consolePageContext.say("receiving.decision.SAMPLED"), "", "");
         }
         GateVerdictKind decision = view.scan().decision();
         return new Row(
@@ -260,7 +260,7 @@ public class ReceivePage {
                 word(view.scan()),
                 String.join(" ", sentences(view.scan())),
                 decision == GateVerdictKind.ACCEPT || view.standing() == DecidedScanQueries.Standing.REFUSED
-                        ? shell.say("receiving.standing." + view.standing())
+                        ? consolePageContext.say("receiving.standing." + view.standing())
                         : "");
     }
 
@@ -291,7 +291,7 @@ public class ReceivePage {
 
     /** The text with its placeholders unchanged, which the script replaces. */
     private String raw(String key) {
-        return shell.say(key, "{0}", "{1}", "{2}");
+        return consolePageContext.say(key, "{0}", "{1}", "{2}");
     }
 
     public String getCode() {

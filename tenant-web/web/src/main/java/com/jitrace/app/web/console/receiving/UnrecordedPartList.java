@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.receiving;
 
 import com.jitrace.app.supply.receiving.ReceivingGateService;
 import com.jitrace.app.supply.receiving.WaitingScanService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -17,15 +17,15 @@ import org.jspecify.annotations.Nullable;
 public class UnrecordedPartList {
     private final WaitingScanService waitingScans;
     private final ReceivingGateService receivingGateService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable List<WaitingScanService.UnrecordedPart> rows;
     private @Nullable Map<String, String> gateNames;
 
     @Inject
-    UnrecordedPartList(WaitingScanService waitingScans, ReceivingGateService receivingGateService, Shell shell) {
+    UnrecordedPartList(WaitingScanService waitingScans, ReceivingGateService receivingGateService, ConsolePageContext consolePageContext) {
         this.waitingScans = waitingScans;
         this.receivingGateService = receivingGateService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public List<WaitingScanService.UnrecordedPart> rows() {
@@ -47,7 +47,7 @@ public class UnrecordedPartList {
 
     public @Nullable String forget(String id) {
         return waitingScans.remove(id)
-                ? shell.go("aside", "receiving.unrecorded-removed")
-                : shell.refuse(shell.say("receiving.not-lying"));
+                ? consolePageContext.go("aside", "receiving.unrecorded-removed")
+                : consolePageContext.refuse(consolePageContext.say("receiving.not-lying"));
     }
 }

@@ -2,11 +2,11 @@ package com.jitrace.app.web.console.route;
 
 import com.jitrace.app.exchange.epcis.capture.EpcisCapture;
 import com.jitrace.app.exchange.epcis.capture.OpenEventService;
-import com.jitrace.app.exchange.epcis.step.EventHoldReason;
+import com.jitrace.app.exchange.epcis.step.EpcisHoldReason;
 import com.jitrace.app.goods.movement.MovementRoles;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.RowSource;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.RequestScoped;
@@ -24,7 +24,7 @@ public class CapturesPage {
     private final OpenEventService openEventService;
     private final UnitOfWork unitOfWork;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final MovementRoles movementRoles;
 
     @Inject
@@ -32,12 +32,12 @@ public class CapturesPage {
             OpenEventService openEventService,
             UnitOfWork unitOfWork,
             PageAddress pageAddress,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             MovementRoles movementRoles) {
         this.openEventService = openEventService;
         this.unitOfWork = unitOfWork;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
         this.movementRoles = movementRoles;
     }
 
@@ -54,12 +54,12 @@ public class CapturesPage {
 
     public String counts(OpenEventService.OpenDocument document) {
         EpcisCapture capture = document.capture();
-        return shell.say("captures.counts", capture.moved(), capture.waiting(), capture.onlyStored())
-                + (document.refused() == 0 ? "" : " " + shell.say("captures.refused", document.refused()));
+        return consolePageContext.say("captures.counts", capture.moved(), capture.waiting(), capture.onlyStored())
+                + (document.refused() == 0 ? "" : " " + consolePageContext.say("captures.refused", document.refused()));
     }
 
-    public String cause(EventHoldReason hold) {
-        return shell.say("routes.in-event", String.valueOf(hold.place()), shell.say("captures.cause." + hold.cause()));
+    public String cause(EpcisHoldReason hold) {
+        return consolePageContext.say("routes.in-event", String.valueOf(hold.place()), consolePageContext.say("captures.cause." + hold.cause()));
     }
 
     /** The end of a text's key. */
@@ -78,24 +78,24 @@ public class CapturesPage {
     public String salesMeaning() {
         List<String> unlisted = openEventService.unlistedCustomers(pageAddress.text("id"));
         return unlisted.isEmpty()
-                ? shell.say("captures.gone")
-                : shell.say("captures.sell-how", String.join(", ", unlisted));
+                ? consolePageContext.say("captures.gone")
+                : consolePageContext.say("captures.sell-how", String.join(", ", unlisted));
     }
 
     public String run(String id) {
-        return shell.go("captures", openEventService.runAgain(id) ? "captures.started" : "captures.gone");
+        return consolePageContext.go("captures", openEventService.runAgain(id) ? "captures.started" : "captures.gone");
     }
 
     public String sell(String id) {
-        return shell.go("captures", openEventService.runAsSales(id) ? "captures.started" : "captures.gone");
+        return consolePageContext.go("captures", openEventService.runAsSales(id) ? "captures.started" : "captures.gone");
     }
 
     public String dismiss(String id) {
-        return shell.go("captures", openEventService.dismiss(id) ? "captures.dismissed" : "captures.gone");
+        return consolePageContext.go("captures", openEventService.dismiss(id) ? "captures.dismissed" : "captures.gone");
     }
 
     public String forget(String gln) {
         openEventService.forgetCustomer(gln);
-        return shell.go("captures", "captures.forgotten");
+        return consolePageContext.go("captures", "captures.forgotten");
     }
 }

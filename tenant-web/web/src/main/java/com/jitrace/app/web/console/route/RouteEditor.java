@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.route;
 
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.RouteApiKeyService;
 import com.jitrace.app.exchange.route.RouteField;
 import com.jitrace.app.exchange.route.RouteForm;
@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.account.ApiKeyService;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.FacesContext;
 import jakarta.inject.Inject;
@@ -30,7 +30,7 @@ public class RouteEditor {
     private final RouteService routeService;
     private final RouteApiKeyService routeApiKeyService;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     RouteEditor(
@@ -38,12 +38,12 @@ public class RouteEditor {
             RouteService routeService,
             RouteApiKeyService routeApiKeyService,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.page = page;
         this.routeService = routeService;
         this.routeApiKeyService = routeApiKeyService;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** One kind of each connector. */
@@ -74,17 +74,17 @@ public class RouteEditor {
     }
 
     public String words(BilingualText words) {
-        return words.in(shell.text().language());
+        return words.in(consolePageContext.text().language());
     }
 
     public String labelOf(RouteField field) {
         boolean optional = !field.required() && field.choices().isEmpty();
-        return optional ? shell.say("routes.optional", field.label()) : words(field.label());
+        return optional ? consolePageContext.say("routes.optional", field.label()) : words(field.label());
     }
 
     public String hintOf(RouteField field) {
         String key = field.isSecret() && stored().isPresent() ? "routes.secret-kept" : "routes.hint." + field.id();
-        return shell.text().has(key) ? shell.say(key) : "";
+        return consolePageContext.text().has(key) ? consolePageContext.say(key) : "";
     }
 
     public List<ApiKeyService.Key> keys() {
@@ -92,7 +92,7 @@ public class RouteEditor {
     }
 
     public String name() {
-        return typedOr("route-name", Route::name, "");
+        return typedOr("route-name", IntegrationRoute::name, "");
     }
 
     public String minutes() {
@@ -103,7 +103,7 @@ public class RouteEditor {
     }
 
     public String key() {
-        return typedOr("route-key", Route::key, "");
+        return typedOr("route-key", IntegrationRoute::key, "");
     }
 
     /** A stored secret is never among the route's settings here; a typed one stays in a refused form. */
@@ -114,7 +114,7 @@ public class RouteEditor {
     public @Nullable String save() {
         RouteKind kind = kind();
         if (kind == null) {
-            return shell.refuse(shell.say("routes.form.kind"));
+            return consolePageContext.refuse(consolePageContext.say("routes.form.kind"));
         }
         RouteForm form = new RouteForm(
                 name(),
@@ -125,9 +125,9 @@ public class RouteEditor {
                 kind.fields().stream()
                         .collect(Collectors.toMap(RouteField::id, this::valueOf, (first, second) -> first)));
         return switch (routeService.save(pageAddress.text("id"), form)) {
-            case RouteService.Saved saved -> shell.go("routes?id=" + saved.id(), "routes.saved");
+            case RouteService.Saved saved -> consolePageContext.go("routes?id=" + saved.id(), "routes.saved");
             case RouteService.NotSaved not -> {
-                not.faults().forEach(fault -> shell.refuse(sentence(kind, fault)));
+                not.faults().forEach(fault -> consolePageContext.refuse(sentence(kind, fault)));
                 yield null;
             }
         };
@@ -139,15 +139,15 @@ public class RouteEditor {
                         .map(field -> words(field.label()) + ": ")
                         .findFirst()
                         .orElse("")
-                + fault.in(shell.text());
+                + fault.in(consolePageContext.text());
     }
 
-    private Optional<Route> stored() {
+    private Optional<IntegrationRoute> stored() {
         return Optional.ofNullable(page.chosen());
     }
 
     /** Only from a sent form, so that a link cannot fill in another server. */
-    private String typedOr(String parameter, Function<Route, String> ofStored, String usual) {
+    private String typedOr(String parameter, Function<IntegrationRoute, String> ofStored, String usual) {
         return FacesContext.getCurrentInstance().isPostback()
                 ? pageAddress.text(parameter)
                 : stored().map(ofStored).orElse(usual);

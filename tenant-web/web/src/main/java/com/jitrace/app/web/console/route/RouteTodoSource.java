@@ -4,7 +4,7 @@ import com.jitrace.app.exchange.epcis.capture.OpenEventService;
 import com.jitrace.app.exchange.route.order.OrderPackingService;
 import com.jitrace.app.insight.stock.OrganisationWorkloadQueries;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import com.jitrace.app.web.security.PageAccess;
@@ -19,7 +19,7 @@ class RouteTodoSource implements TodoSource {
     private final RoutesPage routes;
     private final OrderPackingService orderPackingService;
     private final OrganisationWorkloadQueries organisationWorkloadQueries;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final OpenEventService openEventService;
 
     @Inject
@@ -27,13 +27,13 @@ class RouteTodoSource implements TodoSource {
             RoutesPage routes,
             OrderPackingService orderPackingService,
             OrganisationWorkloadQueries organisationWorkloadQueries,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             OpenEventService openEventService) {
         this.openEventService = openEventService;
         this.routes = routes;
         this.orderPackingService = orderPackingService;
         this.organisationWorkloadQueries = organisationWorkloadQueries;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @Override
@@ -43,25 +43,25 @@ class RouteTodoSource implements TodoSource {
             routes.routes().stream()
                     .filter(route -> routes.stateOf(route).equals("bad"))
                     .forEach(route -> all.add(new Todo(
-                            shell.say("notice.exchange.failed", route.name()),
+                            consolePageContext.say("notice.exchange.failed", route.name()),
                             "/console/routes.xhtml?id=" + route.id(),
                             true)));
             routes.routes().stream()
                     .filter(route -> routes.failedOf(route) > 0)
                     .forEach(route -> all.add(new Todo(
-                            shell.say("routes.failed-documents", route.name(), routes.failedOf(route)),
+                            consolePageContext.say("routes.failed-documents", route.name(), routes.failedOf(route)),
                             "/console/routes.xhtml?tab=failed&id=" + route.id())));
         }
         long documents = PageAccess.allows("/console/captures.xhtml", who) ? openEventService.countTasks() : 0;
         if (documents > 0) {
-            all.add(new Todo(shell.say("captures.task", documents), "/console/captures.xhtml", true));
+            all.add(new Todo(consolePageContext.say("captures.task", documents), "/console/captures.xhtml", true));
         }
         long open = PageAccess.allows("/console/orders.xhtml", who)
                         && organisationWorkloadQueries.profile().orders()
                 ? orderPackingService.countOpen()
                 : 0;
         if (open > 0) {
-            all.add(new Todo(shell.say("orders.waiting", open), "/console/orders.xhtml"));
+            all.add(new Todo(consolePageContext.say("orders.waiting", open), "/console/orders.xhtml"));
         }
         return all;
     }

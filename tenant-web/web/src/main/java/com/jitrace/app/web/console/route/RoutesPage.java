@@ -1,13 +1,13 @@
 package com.jitrace.app.web.console.route;
 
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.RouteControlService;
 import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RouteKind;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.exchange.route.RouteTransportKind;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -23,19 +23,19 @@ import org.jspecify.annotations.Nullable;
 public class RoutesPage {
     private static final int FAULTS_SHOWN_MAX = 20;
 
-    private @Nullable List<Route> routes;
+    private @Nullable List<IntegrationRoute> routes;
     private @Nullable List<RouteKind> kinds;
     private @Nullable Boolean offered;
     private @Nullable Map<String, Long> failed;
     private final RouteControlService routeControlService;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    RoutesPage(RouteControlService routeControlService, PageAddress pageAddress, Shell shell) {
+    RoutesPage(RouteControlService routeControlService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.routeControlService = routeControlService;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public boolean isOffered() {
@@ -45,7 +45,7 @@ public class RoutesPage {
         return offered;
     }
 
-    public List<Route> routes() {
+    public List<IntegrationRoute> routes() {
         if (routes == null) {
             routes = isOffered() ? routeControlService.all() : List.of();
         }
@@ -53,7 +53,7 @@ public class RoutesPage {
     }
 
     /** The one that the address names. */
-    public @Nullable Route chosen() {
+    public @Nullable IntegrationRoute chosen() {
         return routes().stream()
                 .filter(route -> route.id().equals(pageAddress.text("id")))
                 .findFirst()
@@ -67,21 +67,21 @@ public class RoutesPage {
         return kinds;
     }
 
-    public String kindOf(Route route) {
+    public String kindOf(IntegrationRoute route) {
         return kinds().stream()
                         .filter(kind -> kind.connector().equals(route.connector()))
-                        .map(kind -> kind.name().in(shell.text().language()))
+                        .map(kind -> kind.name().in(consolePageContext.text().language()))
                         .findFirst()
                         .orElse(route.connector())
-                + " · " + shell.say("routes.place." + route.place());
+                + " · " + consolePageContext.say("routes.place." + route.place());
     }
 
-    public String addressOf(Route route) {
-        return (route.place() == RouteTransportKind.HOOK ? shell.site() : "") + routeControlService.address(route);
+    public String addressOf(IntegrationRoute route) {
+        return (route.place() == RouteTransportKind.HOOK ? consolePageContext.site() : "") + routeControlService.address(route);
     }
 
     /** The end of a text's key. */
-    public String stateOf(Route route) {
+    public String stateOf(IntegrationRoute route) {
         if (route.state().paused()) {
             return "paused";
         }
@@ -106,8 +106,8 @@ public class RoutesPage {
 
     public List<String> sentences(List<RouteFault> faults) {
         Stream<String> more =
-                faults.size() > FAULTS_SHOWN_MAX ? Stream.of(shell.say("routes.more-shown")) : Stream.empty();
-        return Stream.concat(faults.stream().limit(FAULTS_SHOWN_MAX).map(fault -> fault.in(shell.text())), more)
+                faults.size() > FAULTS_SHOWN_MAX ? Stream.of(consolePageContext.say("routes.more-shown")) : Stream.empty();
+        return Stream.concat(faults.stream().limit(FAULTS_SHOWN_MAX).map(fault -> fault.in(consolePageContext.text())), more)
                 .toList();
     }
 
@@ -123,7 +123,7 @@ public class RoutesPage {
         return back(routeControlService.retry(receipt) ? "routes.queued" : "routes.not-queued");
     }
 
-    public long failedOf(Route route) {
+    public long failedOf(IntegrationRoute route) {
         if (failed == null) {
             failed = routeControlService.countFailed();
         }
@@ -135,11 +135,11 @@ public class RoutesPage {
     }
 
     public String delete() {
-        return shell.go(
+        return consolePageContext.go(
                 "routes", routeControlService.delete(pageAddress.text("id")) ? "routes.deleted" : "routes.gone");
     }
 
     private String back(String key) {
-        return shell.go("routes?id=" + pageAddress.encoded(pageAddress.text("id")), key);
+        return consolePageContext.go("routes?id=" + pageAddress.encoded(pageAddress.text("id")), key);
     }
 }

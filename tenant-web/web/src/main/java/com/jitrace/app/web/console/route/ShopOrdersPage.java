@@ -7,7 +7,7 @@ import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.PageWarnings;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -26,15 +26,15 @@ public class ShopOrdersPage {
     private final OrderPackingService orderPackingService;
     private final PageWarnings warnings;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     ShopOrdersPage(
-            OrderPackingService orderPackingService, PageWarnings warnings, PageAddress pageAddress, Shell shell) {
+            OrderPackingService orderPackingService, PageWarnings warnings, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.orderPackingService = orderPackingService;
         this.warnings = warnings;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public RowSource<ShopOrder> orders() {
@@ -61,29 +61,29 @@ public class ShopOrdersPage {
     public String regionOf(ShopOrder order) {
         return order.region().isEmpty()
                 ? ""
-                : Regions.name(order.region(), shell.text().language());
+                : Regions.name(order.region(), consolePageContext.text().language());
     }
 
     public @Nullable String pack() {
         return switch (orderPackingService.pack(pageAddress.text("id"), GoodsSelection.Codes.of(codes), region)) {
             case OrderPackingService.Packed packed -> {
                 warnings.keep(packed.sale().findings().stream()
-                        .map(finding -> finding.text().in(shell.text().language()))
+                        .map(finding -> finding.text().in(consolePageContext.text().language()))
                         .toList());
-                yield shell.go("orders", "orders.packed");
+                yield consolePageContext.go("orders", "orders.packed");
             }
             case OrderPackingService.NotPacked not -> {
                 not.faults()
-                        .forEach(fault -> shell.refuseAt(
+                        .forEach(fault -> consolePageContext.refuseAt(
                                 fault.code().equals("routes.form.region") ? "region" : "codes",
-                                fault.in(shell.text())));
+                                fault.in(consolePageContext.text())));
                 yield null;
             }
         };
     }
 
     public String dismiss() {
-        return shell.go(
+        return consolePageContext.go(
                 "orders", orderPackingService.dismiss(pageAddress.text("id")) ? "orders.dismissed" : "orders.not-open");
     }
 

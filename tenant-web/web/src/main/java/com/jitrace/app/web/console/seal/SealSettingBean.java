@@ -4,7 +4,7 @@ import com.jitrace.app.consumer.hiddencode.SealService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -18,14 +18,14 @@ public class SealSettingBean {
     private final SealService seals;
     private final CurrentUser user;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    SealSettingBean(SealService seals, CurrentUser user, PageAddress pageAddress, Shell shell) {
+    SealSettingBean(SealService seals, CurrentUser user, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.seals = seals;
         this.user = user;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public boolean isWatched() {
@@ -38,8 +38,8 @@ public class SealSettingBean {
 
     public @Nullable String set(boolean watched) {
         return seals.setWatched(pageAddress.text("id"), watched)
-                ? shell.go(
+                ? consolePageContext.go(
                         "product?id=" + pageAddress.encoded(pageAddress.text("id")), watched ? "seal.on" : "seal.off")
-                : shell.refuse(shell.say("order.unknown-product"));
+                : consolePageContext.refuse(consolePageContext.say("order.unknown-product"));
     }
 }

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -23,7 +23,7 @@ public class UnsealingBean {
     private final CodeCheckViewService codeCheckViewService;
     private final CurrentUser user;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable String sentence;
 
     @Inject
@@ -32,19 +32,19 @@ public class UnsealingBean {
             CodeCheckViewService codeCheckViewService,
             CurrentUser user,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.seals = seals;
         this.codeCheckViewService = codeCheckViewService;
         this.user = user;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** "" unless it is an opened item of the user's brand. */
     public String sentence() {
         if (sentence == null) {
             sentence = item().flatMap(item -> seals.findOpened(item.ref(), item.first()))
-                    .flatMap(verdict -> new VerdictWording(verdict, shell.text()).opened())
+                    .flatMap(verdict -> new VerdictWording(verdict, consolePageContext.text()).opened())
                     .orElse("");
         }
         return sentence;
@@ -56,8 +56,8 @@ public class UnsealingBean {
 
     public @Nullable String withdraw() {
         return item().filter(item -> seals.withdraw(item.ref(), item.first())).isPresent()
-                ? shell.go("item?code=" + pageAddress.encoded(pageAddress.text("code")), "seal.withdrawn")
-                : shell.refuse(shell.say("seal.not-opened"));
+                ? consolePageContext.go("item?code=" + pageAddress.encoded(pageAddress.text("code")), "seal.withdrawn")
+                : consolePageContext.refuse(consolePageContext.say("seal.not-opened"));
     }
 
     private Optional<ItemNumberRange> item() {

@@ -5,7 +5,7 @@ import com.jitrace.app.consumer.ownership.OwnerRefusal;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.ownership.ReceiptCodeService;
 import com.jitrace.app.web.console.layout.QrPicture;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -17,15 +17,15 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class ReceiptCodeBean {
     private final ReceiptCodeService receiptCodeService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private String code = "";
     private String hiddenCode = "";
     private List<QrPicture> pictures = List.of();
 
     @Inject
-    ReceiptCodeBean(ReceiptCodeService receiptCodeService, Shell shell) {
+    ReceiptCodeBean(ReceiptCodeService receiptCodeService, ConsolePageContext consolePageContext) {
         this.receiptCodeService = receiptCodeService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** Stays on the page, so that the secret is in no address. */
@@ -36,7 +36,7 @@ public class ReceiptCodeBean {
             case OwnerRequestResult.Granted<ReceiptCodeService.ReceiptCode> issued ->
                 pictures = List.of(QrPicture.of(issued.value().url().reveal()));
             case OwnerRequestResult.Refused<ReceiptCodeService.ReceiptCode> refused -> {
-                shell.refuse(shell.say("m.refused." + refused.reason()));
+                consolePageContext.refuse(consolePageContext.say("m.refused." + refused.reason()));
                 if (refused.reason() == OwnerRefusal.HIDDEN_CODE_NEEDED
                         || refused.reason() == OwnerRefusal.HIDDEN_CODE) {
                     // a scanner would send the form again before the hidden code is typed

@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.organisation.site.SiteStaffService;
 import com.jitrace.app.web.console.insight.DisplayTexts;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -25,7 +25,7 @@ public class SiteList {
     private final SiteStaffService siteStaffService;
     private final DisplayTexts displayTexts;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private @Nullable List<Site> all;
     private @Nullable Map<String, List<TeamService.Member>> staff;
 
@@ -35,12 +35,12 @@ public class SiteList {
             SiteStaffService siteStaffService,
             DisplayTexts displayTexts,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.siteService = siteService;
         this.siteStaffService = siteStaffService;
         this.displayTexts = displayTexts;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     private List<Site> all() {
@@ -69,7 +69,7 @@ public class SiteList {
     }
 
     public String where(Site site) {
-        return Regions.withCity(site.city(), site.region(), shell.text().language());
+        return Regions.withCity(site.city(), site.region(), consolePageContext.text().language());
     }
 
     /** As the import reads it back. */
@@ -82,7 +82,7 @@ public class SiteList {
         if (!site.party().isEmpty()) {
             return displayTexts.party(site.party());
         }
-        return site.editable() ? "" : shell.say("sites.by-brand");
+        return site.editable() ? "" : consolePageContext.say("sites.by-brand");
     }
 
     public List<TeamService.Member> staff(Site site) {

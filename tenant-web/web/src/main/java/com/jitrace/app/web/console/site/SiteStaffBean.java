@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.site;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.site.SiteStaffService;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -16,15 +16,15 @@ import org.jspecify.annotations.Nullable;
 public class SiteStaffBean {
     private final SiteStaffService siteStaffService;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private String account = "";
     private @Nullable List<TeamService.Member> candidates;
 
     @Inject
-    SiteStaffBean(SiteStaffService siteStaffService, PageAddress pageAddress, Shell shell) {
+    SiteStaffBean(SiteStaffService siteStaffService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.siteStaffService = siteStaffService;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public List<TeamService.Member> candidates() {
@@ -36,14 +36,14 @@ public class SiteStaffBean {
 
     public @Nullable String assign() {
         return !pageAddress.text("id").isEmpty() && siteStaffService.assign(account, pageAddress.text("id"))
-                ? shell.go("sites", "sites.staffed")
-                : shell.refuseAt("account", shell.say("sites.staff-bad"));
+                ? consolePageContext.go("sites", "sites.staffed")
+                : consolePageContext.refuseAt("account", consolePageContext.say("sites.staff-bad"));
     }
 
     public @Nullable String remove(String person) {
         return siteStaffService.assign(person, "")
-                ? shell.go("sites", "sites.unstaffed")
-                : shell.refuse(shell.say("sites.staff-bad"));
+                ? consolePageContext.go("sites", "sites.unstaffed")
+                : consolePageContext.refuse(consolePageContext.say("sites.staff-bad"));
     }
 
     public String getAccount() {

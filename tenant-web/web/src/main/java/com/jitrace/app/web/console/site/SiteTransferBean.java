@@ -1,13 +1,13 @@
 package com.jitrace.app.web.console.site;
 
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.TransferGoods;
+import com.jitrace.app.goods.movement.command.SiteTransferCommand;
 import com.jitrace.app.goods.recording.LastPlaceService;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -22,7 +22,7 @@ public class SiteTransferBean {
     private final LastPlaceService lastPlaceService;
     private final MovementResultMessages movementResultMessages;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private String codes = "";
 
     @Inject
@@ -31,22 +31,22 @@ public class SiteTransferBean {
             LastPlaceService lastPlaceService,
             MovementResultMessages movementResultMessages,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.movementService = movementService;
         this.lastPlaceService = lastPlaceService;
         this.movementResultMessages = movementResultMessages;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public @Nullable String transfer() {
         Optional<PlaceInput> to = lastPlaceService.ofSite(pageAddress.text("id"));
         return to.isEmpty()
-                ? shell.refuse(shell.say("sites.unknown"))
+                ? consolePageContext.refuse(consolePageContext.say("sites.unknown"))
                 : movementResultMessages.tell(
                         "sites",
                         "transfer",
-                        movementService.record(new TransferGoods(GoodsSelection.Codes.of(codes), to.get())));
+                        movementService.record(new SiteTransferCommand(GoodsSelection.Codes.of(codes), to.get())));
     }
 
     public String getCodes() {

@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.site.SiteForm;
 import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -21,7 +21,7 @@ public class SitesPage {
     private final SiteList list;
     private final SaveResultMessages saveResultMessages;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private String name = "";
     private String region = "";
     private String city = "";
@@ -36,12 +36,12 @@ public class SitesPage {
             SiteList list,
             SaveResultMessages saveResultMessages,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.siteService = siteService;
         this.list = list;
         this.saveResultMessages = saveResultMessages;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
@@ -49,7 +49,7 @@ public class SitesPage {
         for (Site site : list.chosen()) {
             name = site.name();
             kind = site.kind().name();
-            region = AreaHierarchy.asTyped(site.region(), shell.text().language());
+            region = AreaHierarchy.asTyped(site.region(), consolePageContext.text().language());
             city = site.city();
             gln = site.gln();
             link = site.link();
@@ -66,8 +66,8 @@ public class SitesPage {
 
     public @Nullable String close() {
         return siteService.close(pageAddress.text("id"))
-                ? shell.go("sites", "sites.closed")
-                : shell.refuse(shell.say("sites.unknown"));
+                ? consolePageContext.go("sites", "sites.closed")
+                : consolePageContext.refuse(consolePageContext.say("sites.unknown"));
     }
 
     public String getName() {

@@ -4,7 +4,7 @@ import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.movement.ShopSaleService;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -17,16 +17,16 @@ import org.jspecify.annotations.Nullable;
 public class TillPage {
     private final ShopSaleService shopSaleService;
     private final MovementResultMessages movementResultMessages;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private String code = "";
     private String returned = "";
     private @Nullable String shop;
 
     @Inject
-    TillPage(ShopSaleService shopSaleService, MovementResultMessages movementResultMessages, Shell shell) {
+    TillPage(ShopSaleService shopSaleService, MovementResultMessages movementResultMessages, ConsolePageContext consolePageContext) {
         this.shopSaleService = shopSaleService;
         this.movementResultMessages = movementResultMessages;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** Name and place of the person's shop, or "". */
@@ -36,7 +36,7 @@ public class TillPage {
                     .shop()
                     .map(site -> site.name() + " · "
                             + Regions.withCity(
-                                    site.city(), site.region(), shell.text().language()))
+                                    site.city(), site.region(), consolePageContext.text().language()))
                     .orElse("");
         }
         return shop;

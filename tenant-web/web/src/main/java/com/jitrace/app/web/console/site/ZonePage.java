@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.site;
 
 import com.jitrace.app.organisation.site.SiteService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -16,32 +16,32 @@ import org.jspecify.annotations.Nullable;
 public class ZonePage {
     private String zone = "";
     private final SiteService siteService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    ZonePage(SiteService siteService, Shell shell) {
+    ZonePage(SiteService siteService, ConsolePageContext consolePageContext) {
         this.siteService = siteService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
     void load() {
-        zone = shell.zone().getId();
+        zone = consolePageContext.zone().getId();
     }
 
     /** Those that are named after a place, and the present one. */
     public List<String> zones() {
         return ZoneId.getAvailableZoneIds().stream()
                 .filter(id -> id.matches("(Africa|America|Asia|Atlantic|Australia|Europe|Indian|Pacific)/.*|UTC")
-                        || id.equals(shell.zone().getId()))
+                        || id.equals(consolePageContext.zone().getId()))
                 .sorted()
                 .toList();
     }
 
     public @Nullable String save() {
         return siteService.chooseZone(zone)
-                ? shell.go("zone", "sites.zone-saved")
-                : shell.refuseAt("zone", shell.say("table.zone-unknown"));
+                ? consolePageContext.go("zone", "sites.zone-saved")
+                : consolePageContext.refuseAt("zone", consolePageContext.say("table.zone-unknown"));
     }
 
     public String getZone() {

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.supplier;
 
 import com.jitrace.app.supply.quality.ClaimAnswerService;
 import com.jitrace.app.supply.quality.QualityClaimView;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -18,12 +18,12 @@ public class ClaimPage {
     private @Nullable List<QualityClaimView> named;
 
     private final ClaimAnswerService claimAnswerService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    ClaimPage(ClaimAnswerService claimAnswerService, Shell shell) {
+    ClaimPage(ClaimAnswerService claimAnswerService, ConsolePageContext consolePageContext) {
         this.claimAnswerService = claimAnswerService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public List<QualityClaimView> all() {
@@ -36,7 +36,7 @@ public class ClaimPage {
     /** The claim in the address, or none. */
     public List<QualityClaimView> named() {
         if (named == null) {
-            named = claimAnswerService.read(shell.parameter("id")).stream().toList();
+            named = claimAnswerService.read(consolePageContext.parameter("id")).stream().toList();
         }
         return named;
     }
@@ -46,10 +46,10 @@ public class ClaimPage {
     }
 
     public @Nullable String answer(boolean accepted) {
-        ClaimAnswerService.Outcome outcome = claimAnswerService.answer(shell.parameter("id"), accepted, words);
+        ClaimAnswerService.Outcome outcome = claimAnswerService.answer(consolePageContext.parameter("id"), accepted, words);
         return outcome == ClaimAnswerService.Outcome.ANSWERED
-                ? shell.go("claim?id=" + named().getFirst().id(), "quality.answer.ANSWERED")
-                : shell.refuse(shell.say("quality.answer." + outcome));
+                ? consolePageContext.go("claim?id=" + named().getFirst().id(), "quality.answer.ANSWERED")
+                : consolePageContext.refuse(consolePageContext.say("quality.answer." + outcome));
     }
 
     public String getWords() {

@@ -4,7 +4,7 @@ import com.jitrace.app.supply.registration.PartRegistrationService;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.form.RangeForm;
 import com.jitrace.app.web.console.goods.PlaceField;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -17,15 +17,15 @@ import java.util.OptionalInt;
 public class DrawnRangeBean {
     private final PartRegistrationService partRegistrationService;
     private final PlaceField placeField;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final RangeForm range = new RangeForm();
     private final PlaceForm place = new PlaceForm();
 
     @Inject
-    DrawnRangeBean(PartRegistrationService partRegistrationService, PlaceField placeField, Shell shell) {
+    DrawnRangeBean(PartRegistrationService partRegistrationService, PlaceField placeField, ConsolePageContext consolePageContext) {
         this.partRegistrationService = partRegistrationService;
         this.placeField = placeField;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
@@ -39,7 +39,7 @@ public class DrawnRangeBean {
             return false;
         }
         OptionalInt missing = partRegistrationService.firstUnregistered(range.selection());
-        missing.ifPresent(index -> shell.refuse(shell.say("part.not-registered", range.getBatch(), index + 1)));
+        missing.ifPresent(index -> consolePageContext.refuse(consolePageContext.say("part.not-registered", range.getBatch(), index + 1)));
         return missing.isEmpty();
     }
 

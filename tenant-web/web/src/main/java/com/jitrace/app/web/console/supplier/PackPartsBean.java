@@ -4,7 +4,7 @@ import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.packing.CasePackingService;
 import com.jitrace.app.supply.part.PartPackingService;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -17,7 +17,7 @@ public class PackPartsBean {
     private final DrawnRangeBean parts;
     private final PartPackingService partPackingService;
     private final MovementResultMessages movementResultMessages;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private int each = 100;
 
     @Inject
@@ -25,11 +25,11 @@ public class PackPartsBean {
             DrawnRangeBean parts,
             PartPackingService partPackingService,
             MovementResultMessages movementResultMessages,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.parts = parts;
         this.partPackingService = partPackingService;
         this.movementResultMessages = movementResultMessages;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public @Nullable String pack() {
@@ -39,7 +39,7 @@ public class PackPartsBean {
         CasePackingService.Outcome result = partPackingService.pack(
                 parts.getRange().selection(), each, parts.getPlace().where());
         if (result instanceof CasePackingService.Packed packed) {
-            return shell.go("supplies", "cases.packed", packed.items(), packed.cases());
+            return consolePageContext.go("supplies", "cases.packed", packed.items(), packed.cases());
         }
         CasePackingService.Stopped stopped = (CasePackingService.Stopped) result;
         return movementResultMessages.tell("supplies", "pack", new RecordingResult.NotRecorded(stopped.refusals()));

@@ -11,7 +11,7 @@ import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.PlaceField;
 import com.jitrace.app.web.console.input.UploadedFormFile;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.manufacturer.PartFilesBean;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -34,7 +34,7 @@ public class PartRecordsPage {
 
     private final SupplierPartService supplierPartService;
     private final PartRegistrationService partRegistrationService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final PartFileService partFileService;
     private final PlaceField placeField;
 
@@ -56,12 +56,12 @@ public class PartRecordsPage {
     PartRecordsPage(
             SupplierPartService supplierPartService,
             PartRegistrationService partRegistrationService,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             PartFileService partFileService,
             PlaceField placeField) {
         this.supplierPartService = supplierPartService;
         this.partRegistrationService = partRegistrationService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
         this.partFileService = partFileService;
         this.placeField = placeField;
     }
@@ -69,7 +69,7 @@ public class PartRecordsPage {
     @PostConstruct
     void begin() {
         placeField.prefill(place);
-        String named = shell.parameter("part");
+        String named = consolePageContext.parameter("part");
         offer = named.matches("[0-9a-f]{32}-[0-9a-f]{32}") ? named : "";
     }
 
@@ -128,7 +128,7 @@ public class PartRecordsPage {
         return offer.part().specification().attachments().stream()
                 .map(drawing -> new PartFilesBean.Row(
                         drawing.title(),
-                        shell.say("part.file." + drawing.kind().name()),
+                        consolePageContext.say("part.file." + drawing.kind().name()),
                         drawing.sha256(),
                         partFileService
                                 .findDrawing(offer.party(), offer.part().product(), drawing.sha256())
@@ -151,12 +151,12 @@ public class PartRecordsPage {
         try (InputStream in = chosen.getInputStream()) {
             MediaUploadService.Taking taking = partFileService.take(in);
             if (taking instanceof MediaUploadService.NotTaken why) {
-                return Optional.of(shell.say(why.reason(), why.megabytesMax()));
+                return Optional.of(consolePageContext.say(why.reason(), why.megabytesMax()));
             }
             certificate = ((MediaUploadService.Taken) taking).hash();
             return Optional.empty();
         } catch (IOException e) {
-            return Optional.of(shell.say("part.no-file"));
+            return Optional.of(consolePageContext.say("part.no-file"));
         }
     }
 
@@ -166,13 +166,13 @@ public class PartRecordsPage {
         }
         Optional<String> refusal = certificateTrouble();
         if (refusal.isPresent()) {
-            return shell.refuse(refusal.get());
+            return consolePageContext.refuse(refusal.get());
         }
         Map<String, MeasuredValues.Value> measured = new HashMap<>();
         for (SpecificationCharacteristic one : characteristics()) {
             String typed = values.getOrDefault(one.name(), "");
             if (typed.length() > MeasuredValues.Value.CHARACTERS_MAX) {
-                return shell.refuse(one.name() + ": " + shell.say("part.fault.VALUE_FORM"));
+                return consolePageContext.refuse(one.name() + ": " + consolePageContext.say("part.fault.VALUE_FORM"));
             }
             if (!typed.isBlank()) {
                 measured.put(one.name(), new MeasuredValues.Value(typed.strip(), one.unit()));
@@ -186,15 +186,15 @@ public class PartRecordsPage {
             not.faults().forEach(this::tell);
             return null;
         }
-        shell.go(
-                "partrecords", "part.registered", shell.items(((PartRegistrationService.Registered) result).subject()));
+        consolePageContext.go(
+                "partrecords", "part.registered", consolePageContext.items(((PartRegistrationService.Registered) result).subject()));
         return choose();
     }
 
     private void tell(FieldFault fault) {
-        String where = shell.items(fault.field().isEmpty() ? fault.value() : fault.field());
-        shell.refuse((where.isEmpty() ? "" : where + ": ")
-                + shell.say(
+        String where = consolePageContext.items(fault.field().isEmpty() ? fault.value() : fault.field());
+        consolePageContext.refuse((where.isEmpty() ? "" : where + ": ")
+                + consolePageContext.say(
                         PartRecordProblem.of(fault) == PartRecordProblem.CELLS
                                 ? "part.pieces-bad"
                                 : fault.why().key(),

@@ -1,12 +1,12 @@
 package com.jitrace.app.web.console.supplier;
 
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.web.console.goods.DespatchAdviceForm;
 import com.jitrace.app.web.console.goods.GoodsChoices;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -22,7 +22,7 @@ public class ShipPartsBean {
     private final GoodsChoices choices;
     private final MovementService movementService;
     private final MovementResultMessages movementResultMessages;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final DespatchAdviceForm numbers = new DespatchAdviceForm();
     private String to = "";
 
@@ -32,12 +32,12 @@ public class ShipPartsBean {
             GoodsChoices choices,
             MovementService movementService,
             MovementResultMessages movementResultMessages,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.parts = parts;
         this.choices = choices;
         this.movementService = movementService;
         this.movementResultMessages = movementResultMessages;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
@@ -51,11 +51,11 @@ public class ShipPartsBean {
             return null;
         }
         return to.isEmpty()
-                ? shell.refuse(shell.say("goods.no-addressee"))
+                ? consolePageContext.refuse(consolePageContext.say("goods.no-addressee"))
                 : movementResultMessages.tell(
                         "supplies",
                         "ship",
-                        movementService.record(new ShipGoods(
+                        movementService.record(new ShipGoodsCommand(
                                         parts.getRange().selection(),
                                         to,
                                         parts.getPlace().where())

@@ -8,7 +8,7 @@ import com.jitrace.app.supply.purchasing.PartReturnService;
 import com.jitrace.app.supply.purchasing.SupplierRatingQueries;
 import com.jitrace.app.supply.quality.ClaimAnswerService;
 import com.jitrace.app.supply.quality.QualityClaimView;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.Dependent;
@@ -25,7 +25,7 @@ class SupplierTodoSource implements TodoSource {
     private final ClaimAnswerService claimAnswerService;
     private final ReturnedPartsBean returns;
     private final SupplierRatingQueries supplierRatingQueries;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     SupplierTodoSource(
@@ -33,12 +33,12 @@ class SupplierTodoSource implements TodoSource {
             ClaimAnswerService claimAnswerService,
             ReturnedPartsBean returns,
             SupplierRatingQueries supplierRatingQueries,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.partOrderService = partOrderService;
         this.claimAnswerService = claimAnswerService;
         this.returns = returns;
         this.supplierRatingQueries = supplierRatingQueries;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @Override
@@ -48,7 +48,7 @@ class SupplierTodoSource implements TodoSource {
             claimAnswerService.all().stream()
                     .filter(QualityClaimView::awaitsAnswer)
                     .forEach(claim -> all.add(new Todo(
-                            shell.say(
+                            consolePageContext.say(
                                     "purchasing.home.claim",
                                     claim.partner(),
                                     claim.part(),
@@ -76,7 +76,7 @@ class SupplierTodoSource implements TodoSource {
             supplierRatingQueries
                     .newlyStopped()
                     .forEach(one -> all.add(new Todo(
-                            shell.say(
+                            consolePageContext.say(
                                     "purchasing.home.stopped", one.customer(), one.part(), one.held(), one.recalled()),
                             DELIVERIES)));
         }
@@ -85,7 +85,7 @@ class SupplierTodoSource implements TodoSource {
 
     private void add(List<Todo> all, String what, long count, String link, boolean urgent) {
         if (count > 0) {
-            all.add(new Todo(shell.say("purchasing.home." + what, count), link, urgent));
+            all.add(new Todo(consolePageContext.say("purchasing.home." + what, count), link, urgent));
         }
     }
 }

@@ -5,7 +5,7 @@ import com.jitrace.app.supply.part.CaseLabelService;
 import com.jitrace.app.supply.part.CodeDrawService;
 import com.jitrace.app.supply.part.PartLabelPrinter;
 import com.jitrace.app.supply.part.SupplierPartService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.ExternalContext;
 import jakarta.faces.context.FacesContext;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public class SuppliesPage {
     private final SupplierPartService supplierPartService;
     private final CodeDrawService codeDrawService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final CaseLabelService caseLabelService;
     private final PartLabelPrinter printer;
     private int labelsFrom = 1;
@@ -42,13 +42,13 @@ public class SuppliesPage {
     SuppliesPage(
             SupplierPartService supplierPartService,
             CodeDrawService codeDrawService,
-            Shell shell,
+            ConsolePageContext consolePageContext,
             CaseLabelService caseLabelService,
             PartLabelPrinter printer) {
         this.printer = printer;
         this.supplierPartService = supplierPartService;
         this.codeDrawService = codeDrawService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
         this.caseLabelService = caseLabelService;
     }
 
@@ -83,20 +83,20 @@ public class SuppliesPage {
         return drawn().stream()
                 .filter(SupplierPartService.Drawn::there)
                 .map(one ->
-                        new SelectItem(one.ref(), one.ref() + " · " + one.name() + " · " + shell.number(one.count())))
+                        new SelectItem(one.ref(), one.ref() + " · " + one.name() + " · " + consolePageContext.number(one.count())))
                 .toList();
     }
 
     public @Nullable String draw() {
         String[] named = offer.split(" ");
         if (named.length != 2) {
-            return shell.refuse(shell.say("part.unknown"));
+            return consolePageContext.refuse(consolePageContext.say("part.unknown"));
         }
         CodeDrawService.Outcome result = codeDrawService.draw(named[0], named[1], count);
         if (result instanceof CodeDrawService.NotDrawn not) {
-            return shell.refuse(shell.say(not.code(), not.argument()));
+            return consolePageContext.refuse(consolePageContext.say(not.code(), not.argument()));
         }
-        return shell.go("supplies", "part.drawn-done", ((CodeDrawService.Drawn) result).ref(), count);
+        return consolePageContext.go("supplies", "part.drawn-done", ((CodeDrawService.Drawn) result).ref(), count);
     }
 
     /** Sends the list of a draw as the answer to this request. */
@@ -109,7 +109,7 @@ public class SuppliesPage {
                     fetched.csv().getBytes(StandardCharsets.UTF_8));
             return null;
         }
-        return shell.refuse(shell.say(result instanceof CodeDrawService.NotFetched not ? not.code() : "part.unknown"));
+        return consolePageContext.refuse(consolePageContext.say(result instanceof CodeDrawService.NotFetched not ? not.code() : "part.unknown"));
     }
 
     /** Sends the labels of a draw as the answer to this request. */
@@ -117,7 +117,7 @@ public class SuppliesPage {
         printer.printDrawn(ref, labelsFrom - 1)
                 .ifPresentOrElse(
                         pdf -> send(ref + "-" + labelsFrom + ".pdf", "application/pdf", pdf),
-                        () -> shell.refuse(shell.say("part.labels-none")));
+                        () -> consolePageContext.refuse(consolePageContext.say("part.labels-none")));
         return null;
     }
 
@@ -158,7 +158,7 @@ public class SuppliesPage {
                 .labels(batch)
                 .ifPresentOrElse(
                         pdf -> send(batch + "-cases.pdf", "application/pdf", pdf),
-                        () -> shell.refuse(shell.say("part.no-cases")));
+                        () -> consolePageContext.refuse(consolePageContext.say("part.no-cases")));
         return null;
     }
 

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.supplier;
 
 import com.jitrace.app.supply.link.SupplyListService;
 import com.jitrace.app.supply.link.SupplyShipment;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 public class SupplyList {
     private @Nullable List<SupplyListService.ListedSupply> unfinished;
     private final SupplyListService supplyListService;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    SupplyList(SupplyListService supplyListService, Shell shell) {
+    SupplyList(SupplyListService supplyListService, ConsolePageContext consolePageContext) {
         this.supplyListService = supplyListService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public List<SupplyListService.ListedSupply> unfinished() {
@@ -34,9 +34,9 @@ public class SupplyList {
 
     public String state(SupplyShipment one) {
         return switch (one.stage()) {
-            case FAILED -> shell.say("supply.failed", one.failureIn(shell.text().language()));
-            case ISSUING -> shell.say("supply.at-customer");
-            default -> shell.say("supply.under-way");
+            case FAILED -> consolePageContext.say("supply.failed", one.failureIn(consolePageContext.text().language()));
+            case ISSUING -> consolePageContext.say("supply.at-customer");
+            default -> consolePageContext.say("supply.under-way");
         };
     }
 }

@@ -10,7 +10,7 @@ import com.jitrace.app.supply.receiving.DecidedScanQueries;
 import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.supply.receiving.PartHoldService;
 import com.jitrace.app.supply.trace.TraceNode;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ public class GateDecisionsView {
     private final PartHoldService partHoldService;
     private final FinalCheckService finalCheckService;
     private final CurrentUser user;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     GateDecisionsView(
@@ -38,12 +38,12 @@ public class GateDecisionsView {
             PartHoldService partHoldService,
             FinalCheckService finalCheckService,
             CurrentUser user,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.decidedScanQueries = decidedScanQueries;
         this.partHoldService = partHoldService;
         this.finalCheckService = finalCheckService;
         this.user = user;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** Oldest first. */
@@ -58,18 +58,18 @@ public class GateDecisionsView {
         for (PartHold hold : partHoldService.everOn(item.state().lot(), ref, index)) {
             lines.add(new Line(
                     hold.placedAt(),
-                    shell.say("quality.step.HELD"),
+                    consolePageContext.say("quality.step.HELD"),
                     hold.placedByName(),
-                    StandardHoldReasons.translated(hold.reason(), shell.text())));
+                    StandardHoldReasons.translated(hold.reason(), consolePageContext.text())));
             if (!hold.isInForce()) {
                 lines.add(new Line(
-                        hold.liftedAt(), shell.say("receiving.lifted"), hold.liftedByName(), hold.liftedWords()));
+                        hold.liftedAt(), consolePageContext.say("receiving.lifted"), hold.liftedByName(), hold.liftedWords()));
             }
         }
         finalCheckService
                 .steps(ref, index)
                 .forEach(step -> lines.add(
-                        new Line(step.at(), shell.say("assembly.step." + step.kind()), step.byName(), step.words())));
+                        new Line(step.at(), consolePageContext.say("assembly.step." + step.kind()), step.byName(), step.words())));
         lines.sort(Comparator.comparingLong(Line::at));
         return lines;
     }
@@ -80,26 +80,26 @@ public class GateDecisionsView {
 
     private String what(GateScan scan) {
         if (scan.decision() == GateVerdictKind.ACCEPT && !scan.overrules().isEmpty()) {
-            return shell.say("receiving.let-in-by-exception");
+            return consolePageContext.say("receiving.let-in-by-exception");
         }
         if (scan.awaitsSample()) {
-            return shell.say("receiving.of-unit", shell.say("receiving.decision.SAMPLE_DUE"));
+            return consolePageContext.say("receiving.of-unit", consolePageContext.say("receiving.decision.SAMPLE_DUE"));
         }
-        return shell.say(
+        return consolePageContext.say(
                 scan.unit().isPresent() ? "receiving.of-unit" : "receiving.of-part",
-                shell.say(scan.isGoodSample() ? "receiving.decision.SAMPLED" : "deliveries." + scan.decision()));
+                consolePageContext.say(scan.isGoodSample() ? "receiving.decision.SAMPLED" : "deliveries." + scan.decision()));
     }
 
     private Line line(GateScan scan) {
         List<String> details = new ArrayList<>();
         if (scan.awaitsRecord()) {
-            details.add(shell.say("receiving.unrecorded"));
+            details.add(consolePageContext.say("receiving.unrecorded"));
         } else if (!scan.isGoodSample()) {
-            scan.reasons().forEach(reason -> details.add(shell.say("receiving.reason." + reason)));
+            scan.reasons().forEach(reason -> details.add(consolePageContext.say("receiving.reason." + reason)));
         }
         scan.unit().stream()
                 .flatMap(unit -> unit.troubles().stream())
-                .forEach(some -> details.add(shell.say("receiving.kept-out", shell.items(some.shown()))));
+                .forEach(some -> details.add(consolePageContext.say("receiving.kept-out", consolePageContext.items(some.shown()))));
         details.addAll(scan.measuredValues());
         if (!scan.words().isEmpty()) {
             details.add(scan.words());

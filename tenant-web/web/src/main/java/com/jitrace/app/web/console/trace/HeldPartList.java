@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.trace;
 
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.trace.HeldPartService;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -15,14 +15,14 @@ public class HeldPartList {
     private final HeldPartService heldParts;
     private final PartSourceView sources;
     private final ItemStateWording itemStateWording;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    HeldPartList(HeldPartService heldParts, PartSourceView sources, ItemStateWording itemStateWording, Shell shell) {
+    HeldPartList(HeldPartService heldParts, PartSourceView sources, ItemStateWording itemStateWording, ConsolePageContext consolePageContext) {
         this.heldParts = heldParts;
         this.sources = sources;
         this.itemStateWording = itemStateWording;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public RowSource<HeldPartService.HeldPart> rows() {
@@ -30,7 +30,7 @@ public class HeldPartList {
     }
 
     public String label(HeldPartService.HeldPart part) {
-        return part.source().map(PartSource::label).orElseGet(() -> shell.items(part.item()));
+        return part.source().map(PartSource::label).orElseGet(() -> consolePageContext.items(part.item()));
     }
 
     public String source(HeldPartService.HeldPart part) {
@@ -40,6 +40,6 @@ public class HeldPartList {
     public String where(HeldPartService.HeldPart part) {
         return part.builtInto().isEmpty()
                 ? itemStateWording.withHolder(part.standing())
-                : shell.say("source.built-into", sources.name(part.builtInto()));
+                : consolePageContext.say("source.built-into", sources.name(part.builtInto()));
     }
 }

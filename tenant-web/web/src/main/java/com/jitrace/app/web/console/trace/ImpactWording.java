@@ -3,8 +3,8 @@ package com.jitrace.app.web.console.trace;
 import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.supply.trace.FaultImpactSummary;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.web.console.insight.TraceNames;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.insight.DisplayNameLookup;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -15,13 +15,13 @@ import java.util.TreeMap;
 /** Words the numbers of an {@link FaultImpactSummary}. */
 @RequestScoped
 public class ImpactWording {
-    private final TraceNames names;
-    private final Shell shell;
+    private final DisplayNameLookup displayNameLookup;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
-    ImpactWording(TraceNames names, Shell shell) {
-        this.names = names;
-        this.shell = shell;
+    ImpactWording(DisplayNameLookup displayNameLookup, ConsolePageContext consolePageContext) {
+        this.displayNameLookup = displayNameLookup;
+        this.consolePageContext = consolePageContext;
     }
 
     /** One number with its label. */
@@ -29,28 +29,28 @@ public class ImpactWording {
 
     public List<Line> of(FaultImpactSummary known) {
         List<Line> lines = new ArrayList<>();
-        lines.add(new Line(shell.say("trace.reach.items"), known.items()));
+        lines.add(new Line(consolePageContext.say("trace.reach.items"), known.items()));
         Map<String, Long> byProduct = new TreeMap<>();
-        known.byBatch().forEach((ref, items) -> byProduct.merge(names.productOf(ref), items, Long::sum));
+        known.byBatch().forEach((ref, items) -> byProduct.merge(displayNameLookup.productOf(ref), items, Long::sum));
         byProduct.forEach((product, items) -> lines.add(new Line("– " + product, items)));
-        lines.add(new Line(shell.say("trace.reach.finished"), known.finished()));
+        lines.add(new Line(consolePageContext.say("trace.reach.finished"), known.finished()));
         Map<String, Long> finished = new TreeMap<>(known.byStatus());
         finished.remove(ItemState.CONSUMED);
         finished.forEach((status, items) -> lines.add(new Line(
-                "– " + shell.say(status.equals(ItemState.RELEASED) ? "status.in-market" : "status." + status), items)));
-        lines.add(new Line(shell.say("trace.reach.on-the-way"), known.onTheWay()));
+                "– " + consolePageContext.say(status.equals(ItemState.RELEASED) ? "status.in-market" : "status." + status), items)));
+        lines.add(new Line(consolePageContext.say("trace.reach.on-the-way"), known.onTheWay()));
         new TreeMap<>(known.held())
                 .forEach((party, items) ->
-                        lines.add(new Line(shell.say("trace.reach.held", names.party(party)), items)));
-        lines.add(new Line(shell.say("trace.sealed"), known.sealed()));
+                        lines.add(new Line(consolePageContext.say("trace.reach.held", displayNameLookup.party(party)), items)));
+        lines.add(new Line(consolePageContext.say("trace.sealed"), known.sealed()));
         new TreeMap<>(known.stock())
                 .forEach((party, pieces) -> lines.add(new Line(
                         known.unit() == MaterialUnit.PIECE
-                                ? shell.say("trace.reach.stock", names.party(party))
-                                : shell.say(
+                                ? consolePageContext.say("trace.reach.stock", displayNameLookup.party(party))
+                                : consolePageContext.say(
                                         "material.in-stock-of",
-                                        names.party(party),
-                                        shell.say("material.unit." + known.unit())),
+                                        displayNameLookup.party(party),
+                                        consolePageContext.say("material.unit." + known.unit())),
                         known.unit().whole(pieces))));
         return lines;
     }

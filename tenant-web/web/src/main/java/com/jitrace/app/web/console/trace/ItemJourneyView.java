@@ -9,8 +9,8 @@ import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.PartnerReportedSteps;
 import com.jitrace.app.sync.readmodel.UnitEvent;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.console.insight.TraceNames;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.insight.DisplayNameLookup;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -26,29 +26,29 @@ import java.util.stream.Collectors;
 public class ItemJourneyView {
     private static final String OBSERVE = "observe";
 
-    private final TraceNames names;
+    private final DisplayNameLookup displayNameLookup;
     private final ObservationService observationService;
     private final PackStepService packStepService;
     private final PartSourceView sources;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     ItemJourneyView(
-            TraceNames names,
+            DisplayNameLookup displayNameLookup,
             ObservationService observationService,
             PackStepService packStepService,
             PartSourceView sources,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.sources = sources;
         this.packStepService = packStepService;
-        this.names = names;
+        this.displayNameLookup = displayNameLookup;
         this.observationService = observationService;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /** What happened, with the values of industry packs. */
     String what(List<ItemEvent> way, int index) {
-        Language language = shell.text().language();
+        Language language = consolePageContext.text().language();
         Optional<PackStepService.StoredStep> stored = packStepService.stored(way.get(index), language);
         return stored.flatMap(PackStepService.StoredStep::label)
                         .map(label -> label.in(language))
@@ -56,14 +56,14 @@ public class ItemJourneyView {
                         .orElseGet(() -> movement(way, index))
                 + stored.stream()
                         .flatMap(step -> step.values().stream())
-                        .map(one -> " · " + shell.say("packs.labelled", one.label(), one.value()))
+                        .map(one -> " · " + consolePageContext.say("packs.labelled", one.label(), one.value()))
                         .collect(Collectors.joining());
     }
 
     /** The labels and hashes of a step's files. */
     List<LabelledValue> files(ItemEvent step) {
         return packStepService
-                .stored(step, shell.text().language())
+                .stored(step, consolePageContext.text().language())
                 .map(PackStepService.StoredStep::files)
                 .orElse(List.of());
     }
@@ -79,7 +79,7 @@ public class ItemJourneyView {
         return (registers || announces ? sources.find(step.ref(), step.first()) : Optional.<PartSource>empty())
                 .filter(part -> part.entered().isPresent()
                         || (registers && !part.maker().equals(part.supplier())))
-                .map(part -> shell.say(registers ? "way.registered-for" : "way.announced-for", part.maker()));
+                .map(part -> consolePageContext.say(registers ? "way.registered-for" : "way.announced-for", part.maker()));
     }
 
     /** The chain has parts that stay at a gate as a shipment to oneself, and a refusal as a receipt and a shipment back. */
@@ -87,28 +87,28 @@ public class ItemJourneyView {
         ItemEvent step = way.get(index);
         String partner = new PartnerReportedSteps(way).partner(index);
         if (!partner.isEmpty() && !step.act().equals("pack") && step.sender().equals(step.author())) {
-            return shell.say("way.for-partner." + step.act(), names.party(partner));
+            return consolePageContext.say("way.for-partner." + step.act(), displayNameLookup.party(partner));
         }
         if (step.isToItself() && !step.prior().addressee().isEmpty()) {
-            return shell.say("way.reclaimed", names.party(step.prior().addressee()));
+            return consolePageContext.say("way.reclaimed", displayNameLookup.party(step.prior().addressee()));
         }
         if (step.isToItself()) {
-            return shell.say(
+            return consolePageContext.say(
                     way.subList(0, index).stream().anyMatch(step::followsReceipt)
                             ? "way.kept-at-gate"
                             : "way.transferred");
         }
         if (!step.sender().equals(step.author())) {
-            return shell.say("way.reclaimed", names.party(step.sender()));
+            return consolePageContext.say("way.reclaimed", displayNameLookup.party(step.sender()));
         }
         if (index + 1 < way.size() && way.get(index + 1).refuses(step)) {
-            return shell.say("way.not-let-in");
+            return consolePageContext.say("way.not-let-in");
         }
         if (isReturn(way, index)) {
-            return shell.say("way.sent-back");
+            return consolePageContext.say("way.sent-back");
         }
         String what = act(step.act(), step.leafIndex());
-        return step.act().equals(OBSERVE) && !step.viaUnit().isEmpty() ? shell.say("way.of-unit", what) : what;
+        return step.act().equals(OBSERVE) && !step.viaUnit().isEmpty() ? consolePageContext.say("way.of-unit", what) : what;
     }
 
     /** Whether the step ships the item to the party from which it came. */
@@ -130,10 +130,10 @@ public class ItemJourneyView {
     /** Other programs can write kinds of observations for which there are no words here. */
     public String act(String act, long leaf) {
         Optional<String> kind = act.equals(OBSERVE) ? observationService.read(leaf) : Optional.empty();
-        return kind.map(code -> shell.text().has("observed." + code)
-                        ? shell.say("observed." + code)
-                        : shell.say("way.observed", code))
-                .orElseGet(() -> shell.say("act." + act));
+        return kind.map(code -> consolePageContext.text().has("observed." + code)
+                        ? consolePageContext.say("observed." + code)
+                        : consolePageContext.say("way.observed", code))
+                .orElseGet(() -> consolePageContext.say("act." + act));
     }
 
     /**
@@ -148,9 +148,9 @@ public class ItemJourneyView {
                         .toList())
                 .forEach(jump -> said.put(
                         jump.to(),
-                        shell.say(
+                        consolePageContext.say(
                                 "way.jump",
-                                names.place(way.get(jump.from()).region()),
+                                displayNameLookup.place(way.get(jump.from()).region()),
                                 jump.kilometres(),
                                 jump.minutes())));
         return said;

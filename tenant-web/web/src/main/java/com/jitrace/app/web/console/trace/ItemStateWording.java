@@ -5,8 +5,8 @@ import com.jitrace.app.supply.trace.Trace;
 import com.jitrace.app.supply.trace.TraceNode;
 import com.jitrace.app.supply.trace.TraceWarningService;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.web.console.insight.TraceNames;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.insight.DisplayNameLookup;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -20,15 +20,15 @@ import org.jspecify.annotations.Nullable;
 /** Words the states of items: "5 sold (Hamburg 3, Bavaria 2), 95 at Nordlicht, 400 not released". */
 @RequestScoped
 class ItemStateWording {
-    private final TraceNames names;
-    private final Shell shell;
+    private final DisplayNameLookup displayNameLookup;
+    private final ConsolePageContext consolePageContext;
     private final TraceWarningService traceWarningService;
     private @Nullable Map<Integer, TraceWarningService.Warning> warnings;
 
     @Inject
-    ItemStateWording(TraceNames names, Shell shell, TraceWarningService traceWarningService) {
-        this.names = names;
-        this.shell = shell;
+    ItemStateWording(DisplayNameLookup displayNameLookup, ConsolePageContext consolePageContext, TraceWarningService traceWarningService) {
+        this.displayNameLookup = displayNameLookup;
+        this.consolePageContext = consolePageContext;
         this.traceWarningService = traceWarningService;
     }
 
@@ -43,14 +43,14 @@ class ItemStateWording {
     String of(ItemStateCounts standings) {
         if (standings.all().size() == 1) {
             ItemStateCounts.Standing one = standings.all().get(0);
-            return one.addressee().isEmpty() ? shell.say("status." + one.status()) : shell.say("trace.on-the-way");
+            return one.addressee().isEmpty() ? consolePageContext.say("status." + one.status()) : consolePageContext.say("trace.on-the-way");
         }
-        return sentence(standings.all(), shell::say, names::party, names::region);
+        return sentence(standings.all(), consolePageContext::say, displayNameLookup::party, displayNameLookup::region);
     }
 
     /** The same with the party that has the items, also if they are all alike. */
     String withHolder(ItemStateCounts standings) {
-        return sentence(standings.all(), shell::say, names::party, names::region);
+        return sentence(standings.all(), consolePageContext::say, displayNameLookup::party, displayNameLookup::region);
     }
 
     /** Gives a text with its arguments. */

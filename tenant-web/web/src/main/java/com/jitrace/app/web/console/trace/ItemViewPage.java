@@ -15,8 +15,8 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PartnerReportedSteps;
 import com.jitrace.app.web.console.form.ItemNumberConversion;
 import com.jitrace.app.web.console.insight.DisplayTexts;
-import com.jitrace.app.web.console.insight.TraceNames;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.insight.DisplayNameLookup;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.FacesContext;
@@ -40,16 +40,16 @@ public class ItemViewPage {
     private final VisibleItemService visibleItemService;
     private final HeldGoodsService heldGoodsService;
     private final DisplayTexts displayTexts;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     private ItemJourneyView itemJourneyView;
 
     @Inject
-    private TraceNames names;
+    private DisplayNameLookup displayNameLookup;
 
     @Inject
-    private ItemNotices notices;
+    private ItemWarningsView itemWarningsView;
 
     @Inject
     private TraceService traceService;
@@ -58,7 +58,7 @@ public class ItemViewPage {
     private GoodsOverviewQueries goodsOverviewQueries;
 
     private String code = "";
-    private @Nullable List<ItemNotices.Said> said;
+    private @Nullable List<ItemWarningsView.Said> said;
     private @Nullable Optional<VisibleItem> item;
     private @Nullable Optional<TraceOrigin.Stretch> located;
     private @Nullable List<Step> journey;
@@ -70,11 +70,11 @@ public class ItemViewPage {
             VisibleItemService visibleItemService,
             HeldGoodsService heldGoodsService,
             DisplayTexts displayTexts,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.visibleItemService = visibleItemService;
         this.heldGoodsService = heldGoodsService;
         this.displayTexts = displayTexts;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public record Step(String what, String who, String to, String where, long at, String jump) {}
@@ -113,11 +113,11 @@ public class ItemViewPage {
     public String custodianLabel() {
         boolean unrecorded = item().filter(known -> ItemOwnership.isSaleUnrecorded(known.journey()))
                 .isPresent();
-        return shell.say(!isSold() ? "item.custodian" : unrecorded ? "item.last-holder" : "item.seller");
+        return consolePageContext.say(!isSold() ? "item.custodian" : unrecorded ? "item.last-holder" : "item.seller");
     }
 
     public String state() {
-        return item().map(known -> shell.say("status." + known.state().status()))
+        return item().map(known -> consolePageContext.say("status." + known.state().status()))
                 .orElse("");
     }
 
@@ -163,7 +163,7 @@ public class ItemViewPage {
     }
 
     public String product() {
-        return located().map(one -> names.productOf(one.ref())).orElse("");
+        return located().map(one -> displayNameLookup.productOf(one.ref())).orElse("");
     }
 
     /** Batch and number, counted from 1. */
@@ -184,10 +184,10 @@ public class ItemViewPage {
     }
 
     /** Open problems: the recall, consumers' reports, and reports about its delivery. */
-    public List<ItemNotices.Said> notices() {
+    public List<ItemWarningsView.Said> notices() {
         if (said == null) {
             said = located()
-                    .map(one -> notices.of(
+                    .map(one -> itemWarningsView.of(
                             visibleItemService.code(code), one.ref(), one.span().first(), isRecalled()))
                     .orElse(List.of());
         }
@@ -213,7 +213,7 @@ public class ItemViewPage {
         return located()
                 .map(one -> goodsOverviewQueries.checksOf(one.ref(), one.span().first()))
                 .filter(history -> history.checks() > 0)
-                .map(history -> shell.say(
+                .map(history -> consolePageContext.say(
                         "why.history.repeated",
                         history.checks(),
                         history.regions().size()))

@@ -7,8 +7,8 @@ import com.jitrace.app.supply.part.PartRecordViewService;
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import com.jitrace.app.supply.specification.SpecificationComparison;
-import com.jitrace.app.web.console.insight.TraceNames;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.insight.DisplayNameLookup;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.manufacturer.PartFilesBean;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -27,22 +27,22 @@ public class PartRecordsView {
 
     private final PartRecordViewService partRecordViewService;
     private final PartFileService partFileService;
-    private final TraceNames names;
+    private final DisplayNameLookup displayNameLookup;
     private final CurrentUser user;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     PartRecordsView(
             PartRecordViewService partRecordViewService,
             PartFileService partFileService,
-            TraceNames names,
+            DisplayNameLookup displayNameLookup,
             CurrentUser user,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.partRecordViewService = partRecordViewService;
         this.partFileService = partFileService;
-        this.names = names;
+        this.displayNameLookup = displayNameLookup;
         this.user = user;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     /**
@@ -85,7 +85,7 @@ public class PartRecordsView {
     }
 
     private Row row(PartRecordViewService.Row row, Optional<PartSource> source) {
-        String author = names.party(row.stored().authorParty());
+        String author = displayNameLookup.party(row.stored().authorParty());
         String maker = source.map(PartSource::maker).orElse(author);
         String certificate = row.read().record().certificate();
         return new Row(
@@ -95,15 +95,15 @@ public class PartRecordsView {
                         .orElse(""),
                 row.stored()
                         .entered()
-                        .map(by -> shell.say("receiving.entered." + by))
+                        .map(by -> consolePageContext.say("receiving.entered." + by))
                         .orElse(""),
                 row.stored().serial(),
                 row.stored().lot(),
                 row.drawings().stream()
                         .map(one -> new PartFilesBean.Row(
-                                one.title(), shell.say("part.file." + one.kind()), one.sha256(), address(one.sha256())))
+                                one.title(), consolePageContext.say("part.file." + one.kind()), one.sha256(), address(one.sha256())))
                         .toList(),
-                shell.minute(row.stored().writtenAt()),
+                consolePageContext.minute(row.stored().writtenAt()),
                 values(row),
                 row.stored().commitment(),
                 certificate,
@@ -125,7 +125,7 @@ public class PartRecordsView {
                     plain ? value.text() : value.text() + " " + SpecificationCharacteristic.asDrawn(value.unit()),
                     trouble(deviations, name)));
         });
-        row.read().sealed().keySet().forEach(name -> values.add(new Value(name, shell.say("trace.sealed"), "")));
+        row.read().sealed().keySet().forEach(name -> values.add(new Value(name, consolePageContext.say("trace.sealed"), "")));
         deviations.stream()
                 .filter(one -> one.kind() == SpecificationComparison.Kind.MISSING)
                 .filter(one -> values.stream().noneMatch(value -> value.name().equals(one.name())))
@@ -137,7 +137,7 @@ public class PartRecordsView {
         return deviations.stream()
                 .filter(one -> one.name().equals(name))
                 .findFirst()
-                .map(one -> shell.say(
+                .map(one -> consolePageContext.say(
                         "part.fault." + one.kind().name(), SpecificationCharacteristic.asDrawn(one.expected())))
                 .orElse("");
     }

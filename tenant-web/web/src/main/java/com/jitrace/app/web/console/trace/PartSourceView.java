@@ -4,7 +4,7 @@ import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.source.PartSourceReader;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.text.ItemNumberRange;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -21,14 +21,14 @@ public class PartSourceView {
     private static final int PARTS_SHOWN_MAX = 100;
 
     private final PartSourceReader reader;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final Map<String, Optional<PartSource>> byItem = new HashMap<>();
     private final Map<List<String>, List<PartSource>> byList = new HashMap<>();
 
     @Inject
-    PartSourceView(PartSourceReader reader, Shell shell) {
+    PartSourceView(PartSourceReader reader, ConsolePageContext consolePageContext) {
         this.reader = reader;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     public Optional<PartSource> find(String ref, int index) {
@@ -44,7 +44,7 @@ public class PartSourceView {
                 .filter(ItemNumberRange::isOne)
                 .flatMap(one -> find(one.ref(), one.first()))
                 .map(PartSource::label)
-                .orElseGet(() -> shell.items(items));
+                .orElseGet(() -> consolePageContext.items(items));
     }
 
     /** The first supplied parts among these items. */
@@ -69,7 +69,7 @@ public class PartSourceView {
     public String describe(PartSource part) {
         return (part.serial().isEmpty() || part.serial().equals(part.label())
                         ? ""
-                        : shell.say("source.serial", part.serial()) + " · ")
-                + part.in(shell.text());
+                        : consolePageContext.say("source.serial", part.serial()) + " · ")
+                + part.in(consolePageContext.text());
     }
 }

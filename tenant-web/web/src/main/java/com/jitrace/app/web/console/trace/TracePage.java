@@ -10,9 +10,9 @@ import com.jitrace.app.supply.trace.TraceNode;
 import com.jitrace.app.supply.trace.TraceService;
 import com.jitrace.app.supply.trace.TraceWarningService;
 import com.jitrace.app.sync.readmodel.ItemEvent;
-import com.jitrace.app.sync.readmodel.PartUse;
-import com.jitrace.app.web.console.insight.TraceNames;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.sync.readmodel.InstalledPartRange;
+import com.jitrace.app.web.console.insight.DisplayNameLookup;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.TreeModelFactory;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -36,8 +36,8 @@ public class TracePage {
     private static final int LINKED_ITEMS_MAX = 8;
 
     private final TraceService traceService;
-    private final TraceNames names;
-    private final Shell shell;
+    private final DisplayNameLookup displayNameLookup;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     private PartRecordsView partRecordsView;
@@ -68,10 +68,10 @@ public class TracePage {
 
     @Inject
     @SuppressWarnings("NullAway.Init")
-    TracePage(TraceService traceService, TraceNames names, Shell shell) {
+    TracePage(TraceService traceService, DisplayNameLookup displayNameLookup, ConsolePageContext consolePageContext) {
         this.traceService = traceService;
-        this.names = names;
-        this.shell = shell;
+        this.displayNameLookup = displayNameLookup;
+        this.consolePageContext = consolePageContext;
     }
 
     public record Row(
@@ -90,7 +90,7 @@ public class TracePage {
             List<String> further) {}
 
     public String of() {
-        return shell.parameter("of").trim();
+        return consolePageContext.parameter("of").trim();
     }
 
     /** What was asked for; links name an item as programs do. */
@@ -100,16 +100,16 @@ public class TracePage {
                 .anyMatch(node -> node.depth() == 0
                         && node.content() instanceof TraceNode.Items some
                         && of().startsWith(some.items().ref() + "/"));
-        return namesItems ? shell.items(of()) : of();
+        return namesItems ? consolePageContext.items(of()) : of();
     }
 
     public String heading() {
-        return shell.say(
+        return consolePageContext.say(
                 isForward() ? "trace.forward-of" : "trace.back-of", item().equals(of()) ? sources.name(of()) : shown());
     }
 
     public boolean isForward() {
-        return shell.parameter("way").equals(FORWARD);
+        return consolePageContext.parameter("way").equals(FORWARD);
     }
 
     public boolean isAsked() {
@@ -188,9 +188,9 @@ public class TracePage {
             way = IntStream.range(0, told.size())
                     .mapToObj(i -> new Step(
                             itemJourneyView.what(told, i),
-                            names.party(told.get(i).author()),
-                            names.place(told.get(i).region()),
-                            shell.minute(told.get(i).happenedAt()),
+                            displayNameLookup.party(told.get(i).author()),
+                            displayNameLookup.place(told.get(i).region()),
+                            consolePageContext.minute(told.get(i).happenedAt()),
                             jumps.getOrDefault(i, ""),
                             itemJourneyView.files(told.get(i))))
                     .toList();
@@ -251,7 +251,7 @@ public class TracePage {
                         node.content() instanceof TraceNode.Sealed,
                         !node.together()))
                 .toList();
-        return GenealogyDrawing.of(stops, heading(), shell.say("trace.twin"));
+        return GenealogyDrawing.of(stops, heading(), consolePageContext.say("trace.twin"));
     }
 
     public TreeNode<Row> tree() {
@@ -292,11 +292,11 @@ public class TracePage {
                 node.depth() + 1,
                 label(node),
                 address(node),
-                amount(node).orElseGet(() -> shell.number(node.content().count())),
+                amount(node).orElseGet(() -> consolePageContext.number(node.content().count())),
                 state(node),
                 items == null ? "" : source(items),
                 items != null ? items.lot() : node.content() instanceof TraceNode.Pieces pieces ? pieces.lot() : "",
-                items == null ? "" : names.place(items.standings().common(ItemStateCounts.Standing::place)),
+                items == null ? "" : displayNameLookup.place(items.standings().common(ItemStateCounts.Standing::place)),
                 bond(node),
                 node.content() instanceof TraceNode.Sealed,
                 itemStateWording.warning(trace().orElseThrow(), node),
@@ -305,8 +305,8 @@ public class TracePage {
 
     private String source(TraceNode.Items items) {
         return sources.find(items.items().ref(), items.items().span().first())
-                .map(part -> items.count() > 1 ? part.in(shell.text()) : sources.describe(part))
-                .orElseGet(() -> items.maker().isEmpty() ? "" : shell.say("source.made", names.party(items.maker())));
+                .map(part -> items.count() > 1 ? part.in(consolePageContext.text()) : sources.describe(part))
+                .orElseGet(() -> items.maker().isEmpty() ? "" : consolePageContext.say("source.made", displayNameLookup.party(items.maker())));
     }
 
     private static Optional<String> amount(TraceNode node) {
@@ -320,19 +320,19 @@ public class TracePage {
                             items.items().ref(), items.items().span().first())
                     .filter(any -> items.count() == 1 || !further(node).isEmpty());
             return first.map(PartSource::label)
-                            .orElseGet(() -> shell.items(items.items().name()))
+                            .orElseGet(() -> consolePageContext.items(items.items().name()))
                     + (items.product().isEmpty() ? "" : " " + items.product());
         } else if (node.content() instanceof TraceNode.Pieces pieces) {
             return pieces.product().isEmpty() ? pieces.lot() : pieces.product();
         }
-        return shell.say("trace.sealed");
+        return consolePageContext.say("trace.sealed");
     }
 
     private String state(TraceNode node) {
         if (node.content() instanceof TraceNode.Items items) {
             return itemStateWording.of(items.standings());
         }
-        return node.content() instanceof TraceNode.Pieces ? shell.say("trace.counted") : "";
+        return node.content() instanceof TraceNode.Pieces ? consolePageContext.say("trace.counted") : "";
     }
 
     /** The entries that connected the stop to the previous one and separated them. */
@@ -345,8 +345,8 @@ public class TracePage {
         return node.together() ? in : (in + " " + deed("trace.out", node.out(), sealed)).trim();
     }
 
-    private String deed(String key, PartUse.Deed deed, boolean sealed) {
-        return shell.say(key, shell.minute(deed.time()), sealed ? "" : names.party(deed.author()));
+    private String deed(String key, InstalledPartRange.Deed deed, boolean sealed) {
+        return consolePageContext.say(key, consolePageContext.minute(deed.time()), sealed ? "" : displayNameLookup.party(deed.author()));
     }
 
     private String address(TraceNode node) {

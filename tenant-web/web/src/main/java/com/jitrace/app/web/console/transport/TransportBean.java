@@ -11,7 +11,7 @@ import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.QrPicture;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -40,7 +40,7 @@ public class TransportBean {
     private final TransportService transportService;
     private final DriverLinkService driverLinkService;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     TransportBean(
@@ -48,12 +48,12 @@ public class TransportBean {
             TransportService transportService,
             DriverLinkService driverLinkService,
             PageAddress pageAddress,
-            Shell shell) {
+            ConsolePageContext consolePageContext) {
         this.page = page;
         this.transportService = transportService;
         this.driverLinkService = driverLinkService;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
@@ -103,31 +103,31 @@ public class TransportBean {
                 .flatMap(one -> transportService.change(one.id(), typed))
                 .orElseGet(() -> transportService.open(this::isTicked, typed))) {
             case SaveResult.Stored stored ->
-                shell.go(
+                consolePageContext.go(
                         stored.ids().size() == 1
                                 ? "transports?transport=" + stored.ids().getFirst()
                                 : "transports",
                         "transport.saved");
             case SaveResult.NotStored not ->
-                shell.refuse(not.faults().getFirst().in(shell.text()));
+                consolePageContext.refuse(not.faults().getFirst().in(consolePageContext.text()));
         };
     }
 
     public String end() {
-        return shell.go(
+        return consolePageContext.go(
                 pageAddress.again(),
                 transportService.end(pageAddress.text("transport")) ? "transport.ended" : "transport.none");
     }
 
     public @Nullable String makeLink() throws WriterException {
         if (page.chosen().stream().anyMatch(way -> driverLinkService.wouldSilenceAnother(way.seen()))) {
-            return shell.refuse(shell.say("transport.link-of-another"));
+            return consolePageContext.refuse(consolePageContext.say("transport.link-of-another"));
         }
         Optional<String> url = driverLinkService
                 .create(pageAddress.text("transport"))
                 .map(link -> link.url().reveal());
         if (url.isEmpty()) {
-            return shell.refuse(shell.say("transport.ended"));
+            return consolePageContext.refuse(consolePageContext.say("transport.ended"));
         }
         made = List.of(new ShownLink(url.get(), QrPicture.of(url.get())));
         return null;

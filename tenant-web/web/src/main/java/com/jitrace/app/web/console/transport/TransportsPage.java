@@ -13,9 +13,9 @@ import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.flow.TransportRouteMap;
-import com.jitrace.app.web.console.insight.TraceNames;
+import com.jitrace.app.web.console.insight.DisplayNameLookup;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -37,18 +37,18 @@ public class TransportsPage {
     private @Nullable List<TransportRouteMap> maps;
 
     private final TransportQueries transportQueries;
-    private final TraceNames names;
+    private final DisplayNameLookup displayNameLookup;
     private final PageAddress pageAddress;
-    private final Shell shell;
+    private final ConsolePageContext consolePageContext;
     private final Clock clock;
 
     @Inject
     TransportsPage(
-            TransportQueries transportQueries, TraceNames names, PageAddress pageAddress, Shell shell, Clock clock) {
+            TransportQueries transportQueries, DisplayNameLookup displayNameLookup, PageAddress pageAddress, ConsolePageContext consolePageContext, Clock clock) {
         this.transportQueries = transportQueries;
-        this.names = names;
+        this.displayNameLookup = displayNameLookup;
         this.pageAddress = pageAddress;
-        this.shell = shell;
+        this.consolePageContext = consolePageContext;
         this.clock = clock;
     }
 
@@ -75,7 +75,7 @@ public class TransportsPage {
         if (maps == null) {
             maps = chosen().stream()
                     .filter(way -> !way.points().isEmpty())
-                    .map(way -> TransportRouteMap.of(way.points(), shell.text().language()))
+                    .map(way -> TransportRouteMap.of(way.points(), consolePageContext.text().language()))
                     .toList();
         }
         return maps;
@@ -95,7 +95,7 @@ public class TransportsPage {
     }
 
     public String state(Transport transport) {
-        return shell.say("transport.state." + transport.state(clock.millis()));
+        return consolePageContext.say("transport.state." + transport.state(clock.millis()));
     }
 
     public List<Waypoint> newest() {
@@ -108,15 +108,15 @@ public class TransportsPage {
     public String last(Transport transport) {
         return transport
                 .last()
-                .map(fix -> place(fix) + " · " + shell.minute(fix.at()))
-                .orElseGet(() -> shell.say("transport.no-position"));
+                .map(fix -> place(fix) + " · " + consolePageContext.minute(fix.at()))
+                .orElseGet(() -> consolePageContext.say("transport.no-position"));
     }
 
     public String place(ImplausibleTravel.Fix fix) {
-        Language language = shell.text().language();
+        Language language = consolePageContext.text().language();
         return Cities.nearest(fix.point().latitude(), fix.point().longitude())
                 .map(city ->
-                        shell.say("transport.near", city.name(language), Regions.countryName(city.country(), language)))
+                        consolePageContext.say("transport.near", city.name(language), Regions.countryName(city.country(), language)))
                 .orElseGet(() -> degrees(fix));
     }
 
@@ -132,8 +132,8 @@ public class TransportsPage {
     public String goods(ItemSet goods) {
         return goods.stretches().stream()
                 .limit(RANGES_SHOWN_MAX)
-                .map(some -> names.productOf(some.ref()) + " "
-                        + shell.items(ItemRangeOrUnit.items(
+                .map(some -> displayNameLookup.productOf(some.ref()) + " "
+                        + consolePageContext.items(ItemRangeOrUnit.items(
                                         some.ref(),
                                         some.span().first(),
                                         some.span().last())

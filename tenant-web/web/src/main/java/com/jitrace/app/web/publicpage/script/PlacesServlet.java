@@ -1,6 +1,6 @@
 package com.jitrace.app.web.publicpage.script;
 
-import com.jitrace.app.consumer.verification.CityText;
+import com.jitrace.app.consumer.verification.RecordedCityName;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Countries;
@@ -54,7 +54,7 @@ public class PlacesServlet extends HttpServlet {
     private static JsonObject place(String area, String name) {
         return JsonFactory.object()
                 .add("region", AreaHierarchy.onChain(AreaHierarchy.region(area)))
-                .add("city", CityText.of(area))
+                .add("city", RecordedCityName.of(area))
                 .add("name", name)
                 .build();
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.publicpage.trust;
 
-import com.jitrace.app.consumer.checker.CheckerFiles;
+import com.jitrace.app.consumer.checker.OfflineCheckerFiles;
 import com.jitrace.app.governance.customer.PublicLicenceService;
 import com.jitrace.app.governance.legal.LegalPageKind;
 import com.jitrace.app.governance.legal.LegalPageService;
@@ -25,8 +25,8 @@ import java.util.Optional;
 public class TrustServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
-    private final byte[] checker = CheckerFiles.program();
-    private final byte[] javaChecker = CheckerFiles.read(CheckerFiles.JAVA_PROGRAM);
+    private final byte[] checker = OfflineCheckerFiles.program();
+    private final byte[] javaChecker = OfflineCheckerFiles.read(OfflineCheckerFiles.JAVA_PROGRAM);
     private final String javaCheckerHash = Hash.over(javaChecker).hex();
     private final transient PublicChainFacts facts;
     private final transient PublicLicenceService publicLicenceService;
@@ -52,8 +52,8 @@ public class TrustServlet extends HttpServlet {
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         switch (Objects.requireNonNullElse(request.getPathInfo(), "/").substring(1)) {
             case "" -> page(request, response);
-            case CheckerFiles.PROGRAM -> send(checker, "text/javascript", response);
-            case CheckerFiles.JAVA_PROGRAM -> send(javaChecker, "application/java-archive", response);
+            case OfflineCheckerFiles.PROGRAM -> send(checker, "text/javascript", response);
+            case OfflineCheckerFiles.JAVA_PROGRAM -> send(javaChecker, "application/java-archive", response);
             default -> response.sendError(HttpServletResponse.SC_NOT_FOUND);
         }
     }

@@ -18,7 +18,7 @@ import com.jitrace.app.web.rest.assembly.BenchRequest.AssemblyRequest;
 import com.jitrace.app.web.rest.assembly.BenchRequest.PartRemovalRequest;
 import com.jitrace.app.web.rest.assembly.BenchRequest.PieceCountRequest;
 import com.jitrace.app.web.rest.assembly.BenchRequest.ScrapRequest;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.validation.Valid;
@@ -148,7 +148,7 @@ public class AssembliesResource {
     private BillOfMaterialService billOfMaterialService;
 
     @POST
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "assembleItem", summary = "Build parts into an item")
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response assemble(AssemblyRequest request) {
@@ -158,7 +158,7 @@ public class AssembliesResource {
 
     @POST
     @Path("comparisons")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "compareAssembly",
             summary = "Compare parts with the bill of material",
@@ -177,7 +177,7 @@ public class AssembliesResource {
 
     @POST
     @Path("removals")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "removeParts",
             summary = "Take parts out of an item",
@@ -189,7 +189,7 @@ public class AssembliesResource {
 
     @POST
     @Path("scraps")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "scrapItems", summary = "Scrap items", description = "This is final.")
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response scrap(ScrapRequest request) {
@@ -199,7 +199,7 @@ public class AssembliesResource {
 
     @POST
     @Path("stock")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "countPieces", summary = "Count pieces in, out or over to a partner", description = """
             `amount` may name a related unit, as in `2.5 kg` for grams. `1,500` is refused, because it has two \
             meanings. `quantity` is whole units; entries on the chain count thousandths of a material's unit.\
@@ -248,7 +248,7 @@ public class AssembliesResource {
     @POST
     @Path("bills/{product}")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "saveBillOfMaterial", summary = "Save a new version of a bill of material")
     @APIResponseSchema(value = BillAnswer.class, responseCode = "201")
     public Response design(@PathParam("product") String product, BillRequest request) {

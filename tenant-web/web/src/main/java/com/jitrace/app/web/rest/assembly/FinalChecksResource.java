@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.assembly;
 
 import com.jitrace.app.extension.OwnRules;
-import com.jitrace.app.goods.movement.MovementRuling;
+import com.jitrace.app.goods.movement.MovementRuleResult;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -11,7 +11,7 @@ import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.FindingResponse;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -47,7 +47,7 @@ public class FinalChecksResource {
     private FinalCheckService finalCheckService;
 
     @POST
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "recordFinalCheck",
             summary = "Record the final check of built items",
@@ -58,7 +58,7 @@ public class FinalChecksResource {
             description = "The items may leave, but one of the brand's own rules warns",
             content = @Content(schema = @Schema(implementation = FinalCheckFindings.class)))
     public Response check(FinalCheckRequest request, @BeanParam ResponseLanguage language) {
-        MovementRuling ruling =
+        MovementRuleResult ruling =
                 finalCheckService.release(request.codes(), request.words().orElse(""));
         // a program that was written before own rules expects 204 whatever a pack finds
         if (ruling.refusals().isEmpty()

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.assembly.MaterialService;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.web.rest.ListResponse;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -44,7 +44,7 @@ public class MaterialsResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CATALOGUE)
+    @RequiredApiScope(ApiKeyScope.CATALOGUE)
     @Operation(
             operationId = "setMaterialUnit",
             summary = "Set a material's unit",

@@ -1,12 +1,12 @@
 package com.jitrace.app.web.rest.assembly;
 
-import com.jitrace.app.supply.part.EnteredBy;
+import com.jitrace.app.supply.part.PartRecordOrigin;
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.source.PartSourceReader;
 import com.jitrace.app.supply.trace.ItemStateCounts;
 import com.jitrace.app.supply.trace.TraceNode;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.app.sync.readmodel.PartUse;
+import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -73,7 +73,7 @@ public record TraceStop(
             @Schema(description = "A name") String supplier,
 
             @Schema(description = "Present if the manufacturer has signed the record for its supplier")
-            Optional<EnteredBy> entered) {
+            Optional<PartRecordOrigin> entered) {
         static TraceSource of(PartSource part) {
             return new TraceSource(part.label(), part.serial(), part.maker(), part.supplier(), part.entered());
         }
@@ -94,13 +94,13 @@ public record TraceStop(
             @Schema(description = "Milliseconds since 1970") long time,
             @Schema(description = "A party") Optional<String> by,
             @Schema(description = "An ISO 3166-2 region") Optional<String> place) {
-        static Optional<TraceEntry> of(PartUse.Deed deed, boolean sealed) {
+        static Optional<TraceEntry> of(InstalledPartRange.Deed deed, boolean sealed) {
             if (deed.leaf() == 0) {
                 return Optional.empty();
             }
-            Optional<PartUse.Deed> visible = sealed ? Optional.empty() : Optional.of(deed);
+            Optional<InstalledPartRange.Deed> visible = sealed ? Optional.empty() : Optional.of(deed);
             return Optional.of(new TraceEntry(
-                    deed.leaf(), deed.time(), visible.map(PartUse.Deed::author), visible.map(PartUse.Deed::region)));
+                    deed.leaf(), deed.time(), visible.map(InstalledPartRange.Deed::author), visible.map(InstalledPartRange.Deed::region)));
         }
     }
 

@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.BodyLimit;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -53,7 +53,7 @@ public class ArchivesResource {
 
     @POST
     @Consumes(MediaType.WILDCARD)
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @BodyLimit(mebibytes = 50)
     @Operation(
             operationId = "uploadArchive",

@@ -17,7 +17,7 @@ import com.jitrace.app.web.rest.ListResponse;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.BodyLimit;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -124,7 +124,7 @@ public class AttachmentsResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "attachFile",
             summary = "Attach a file to items, a lot or a heat",
@@ -158,7 +158,7 @@ public class AttachmentsResource {
     @POST
     @Path("imports")
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "importAttachments", summary = "Attach the files that a sheet names", description = """
             The columns are file, kind, code, heat, supplier, lot and gtin.
@@ -191,7 +191,7 @@ public class AttachmentsResource {
     @DELETE
     @Path("{id}")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "withdrawAttachment", summary = "Withdraw an attached file")
     public void withdraw(@PathParam("id") String id) {
         if (!attachmentService.withdraw(id)) {

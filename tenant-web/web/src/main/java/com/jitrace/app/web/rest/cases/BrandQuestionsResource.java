@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.cases;
 
 import com.jitrace.app.channel.casework.CaseTimelineEntry;
-import com.jitrace.app.channel.question.BrandQuestion;
+import com.jitrace.app.channel.question.PartnerCaseQuestion;
 import com.jitrace.app.channel.question.QuestionAnswerService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -49,8 +49,8 @@ public class BrandQuestionsResource {
 
             @Schema(description = "Empty while the question is open")
             String answer) {
-        static ReceivedQuestion of(BrandQuestion question) {
-            BrandQuestion.AskedGoods goods = question.goods();
+        static ReceivedQuestion of(PartnerCaseQuestion question) {
+            PartnerCaseQuestion.AskedGoods goods = question.goods();
             return new ReceivedQuestion(
                     question.id(),
                     question.brand(),

@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.cases;
 
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.casefacts.CaseFactQueries;
-import com.jitrace.app.channel.casefacts.CaseItemLine;
+import com.jitrace.app.channel.casefacts.CaseItemGroup;
 import com.jitrace.app.channel.casefacts.DailyCheckCount;
 import com.jitrace.app.channel.casework.CaseDecision;
 import com.jitrace.app.channel.casework.CaseFile;
@@ -103,7 +103,7 @@ public class CaseFilesResource {
             description = "200 in an answer, 10,000 in all.")
     @APIResponseSchema(value = CaseItemRange[].class, responseCode = "200")
     public Response items(@PathParam("id") String id, @BeanParam PageParameters slice) {
-        List<CaseItemLine> lines = caseViewService
+        List<CaseItemGroup> lines = caseViewService
                 .of(CaseRequestParsing.id(id), CaseFactQueries::items)
                 .orElseThrow(RequestValidation::notFound)
                 .lines();

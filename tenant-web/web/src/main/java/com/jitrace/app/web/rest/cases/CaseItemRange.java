@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.cases;
 
-import com.jitrace.app.channel.casefacts.CaseItemLine;
+import com.jitrace.app.channel.casefacts.CaseItemGroup;
 import com.jitrace.app.channel.casefacts.CheckPlace;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +38,7 @@ public record CaseItemRange(
         Optional<String> order,
 
         @Schema(description = "Its despatch number") Optional<String> despatch) {
-    static CaseItemRange of(CaseItemLine line) {
+    static CaseItemRange of(CaseItemGroup line) {
         return new CaseItemRange(
                 line.items().ref(),
                 line.items().first(),
@@ -58,7 +58,7 @@ public record CaseItemRange(
                 Optional.of(line.shipment().despatch()).filter(number -> !number.isEmpty()));
     }
 
-    private static List<String> regions(CaseItemLine line, boolean guessed) {
+    private static List<String> regions(CaseItemGroup line, boolean guessed) {
         return line.places().stream()
                 .filter(place -> place.guessed() == guessed)
                 .map(CheckPlace::region)

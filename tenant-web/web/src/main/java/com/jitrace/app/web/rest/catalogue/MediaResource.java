@@ -13,7 +13,7 @@ import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestExceptionMapper;
 import com.jitrace.app.web.security.operation.BodyLimit;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.bind.annotation.JsonbProperty;
@@ -86,7 +86,7 @@ public class MediaResource {
 
     @POST
     @Consumes(MediaType.WILDCARD)
-    @NeedsScope(ApiKeyScope.CATALOGUE)
+    @RequiredApiScope(ApiKeyScope.CATALOGUE)
     @BodyLimit(mebibytes = 50)
     @Operation(
             operationId = "uploadMedia",

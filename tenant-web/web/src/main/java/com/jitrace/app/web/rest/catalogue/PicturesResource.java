@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestExceptionMapper;
 import com.jitrace.app.web.security.operation.BodyLimit;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -38,7 +38,7 @@ public class PicturesResource {
 
     @POST
     @Consumes(MediaType.WILDCARD)
-    @NeedsScope(ApiKeyScope.CATALOGUE)
+    @RequiredApiScope(ApiKeyScope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
     @Operation(
             operationId = "uploadPicture",

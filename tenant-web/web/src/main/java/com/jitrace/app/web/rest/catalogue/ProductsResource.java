@@ -25,7 +25,7 @@ import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.SentRequestFields;
 import com.jitrace.app.web.security.operation.BodyLimit;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -133,7 +133,7 @@ public class ProductsResource {
     /** OpenAPI has one operation for a path and a verb, so {@link #write} describes this one too. */
     @POST
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
-    @NeedsScope(ApiKeyScope.CATALOGUE)
+    @RequiredApiScope(ApiKeyScope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
     @Operation(hidden = true)
     public Response take(@Context HttpHeaders headers, @BeanParam ColumnParameters columns, byte[] file) {
@@ -158,7 +158,7 @@ public class ProductsResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CATALOGUE)
+    @RequiredApiScope(ApiKeyScope.CATALOGUE)
     @Operation(operationId = "writeProduct", summary = "Write a product, or import a catalogue", description = """
             JSON stores a new product, or a new version of the one with this GTIN. A CSV or XLSX file has the \
             columns gtin, name, description, sku, unit, pictures and one for each attribute.
@@ -205,7 +205,7 @@ public class ProductsResource {
     @DELETE
     @Path("{id}")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(ApiKeyScope.CATALOGUE)
+    @RequiredApiScope(ApiKeyScope.CATALOGUE)
     @Operation(
             operationId = "withdrawProduct",
             summary = "Withdraw a product",

@@ -16,7 +16,7 @@ import com.jitrace.app.web.rest.ListResponse;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.BodyLimit;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -68,7 +68,7 @@ public class TranslationsResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CATALOGUE)
+    @RequiredApiScope(ApiKeyScope.CATALOGUE)
     @Operation(operationId = "writeTranslation", summary = "Translate one of the brand's texts")
     public void write(TranslatedText text) {
         List<FieldFault> faults = phraseTranslationService.keep(
@@ -81,7 +81,7 @@ public class TranslationsResource {
     @POST
     @Path("imports")
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
-    @NeedsScope(ApiKeyScope.CATALOGUE)
+    @RequiredApiScope(ApiKeyScope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
     @Operation(
             operationId = "importTranslations",

@@ -18,7 +18,7 @@ import com.jitrace.app.web.rest.ListResponse;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.BodyLimit;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -127,7 +127,7 @@ public class AdoptionsResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @BodyLimit(mebibytes = 10)
     @Operation(
             operationId = "adoptSerials",
@@ -145,7 +145,7 @@ public class AdoptionsResource {
     @POST
     @Path("imports")
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @BodyLimit(mebibytes = 10)
     @Operation(
             operationId = "importSerials",
@@ -161,7 +161,7 @@ public class AdoptionsResource {
     @Path("lists")
     @Consumes("text/csv")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @BodyLimit(mebibytes = 1024)
     @Operation(operationId = "uploadSerials", summary = "Adopt up to ten million serials", description = """
             One in each line. A job adopts all of them or none.
@@ -209,7 +209,7 @@ public class AdoptionsResource {
     @Path("permits")
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "permitSerials", summary = "Take a product's serials by EPCIS")
     public List<SerialPermitAnswer> permit(SerialPermitRequest request) {
         if (!serialPermitService.permit(
@@ -224,7 +224,7 @@ public class AdoptionsResource {
     @DELETE
     @Path("permits")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "withdrawSerialPermit", summary = "Stop taking a product's serials by EPCIS")
     public List<SerialPermitAnswer> withdraw(@QueryParam("gtin") @DefaultValue("") String gtin) {
         if (!serialPermitService.withdraw(gtin)) {

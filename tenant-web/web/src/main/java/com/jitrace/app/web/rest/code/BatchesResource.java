@@ -11,7 +11,7 @@ import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.SubmissionAccepted;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -114,7 +114,7 @@ public class BatchesResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "orderCodes", summary = "Order codes", description = """
             A job makes the codes and sends their commitment to the chain.
 
@@ -149,7 +149,7 @@ public class BatchesResource {
     @POST
     @Path("{ref}/exports")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "askForCodes", summary = "Ask for a batch's codes or labels", description = """
             Another person must approve it.
 
@@ -181,7 +181,7 @@ public class BatchesResource {
     @Path("{ref}/cancellations")
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(
             operationId = "cancelCodes",
             summary = "Cancel codes that were never released",

@@ -10,7 +10,7 @@ import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.work.JobResponse;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestExceptionMapper;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -54,7 +54,7 @@ public class ExportsResource {
     private CodeDownloadService codeDownloadService;
 
     @GET
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "listExports", summary = "List the jobs that wrote exports", description = "Newest first.")
     public List<JobResponse> all() {
         return codeDownloadService.exports().stream().map(JobResponse::of).toList();
@@ -62,7 +62,7 @@ public class ExportsResource {
 
     @GET
     @Path("downloads")
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "listDownloads", summary = "List who fetched which codes")
     @APIResponseSchema(value = CodeDownload[].class, responseCode = "200")
     public Response downloads(@BeanParam PageParameters slice) {
@@ -81,7 +81,7 @@ public class ExportsResource {
 
     @POST
     @Path("{job}/links")
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(
             operationId = "createExportLink",
             summary = "Make a link to an export",
@@ -107,7 +107,7 @@ public class ExportsResource {
     @GET
     @Path("links/{token}")
     @Produces("*/*")
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(
             operationId = "downloadExport",
             summary = "Download an export",

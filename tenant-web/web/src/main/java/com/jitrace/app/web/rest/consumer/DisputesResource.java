@@ -5,7 +5,7 @@ import com.jitrace.app.consumer.dispute.DisputeService;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.organisation.account.ApiKeyScope;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -55,7 +55,7 @@ public class DisputesResource {
     private DisputeService disputeService;
 
     @POST
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(operationId = "openDispute", summary = "Tell the brand that the item was bought new")
     public DisputeAnswer open(@BeanParam ItemAddress address, DisputeRequest request) {
         OwnableItem item = ownerRequestSupport.item(address);
@@ -68,7 +68,7 @@ public class DisputesResource {
 
     @POST
     @Path("readings")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(operationId = "readDispute", summary = "Get the stage of a dispute")
     public DisputeAnswer follow(@BeanParam ItemAddress address, DisputeKey request) {
         return DisputeAnswer.of(disputeService.follow(ownerRequestSupport.item(address), request.k()));
@@ -76,7 +76,7 @@ public class DisputesResource {
 
     @POST
     @Path("erasures")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(operationId = "eraseDisputeWords", summary = "Erase what the buyer wrote in a dispute")
     public void erase(@BeanParam ItemAddress address, DisputeKey request) {
         disputeService.eraseWords(ownerRequestSupport.item(address), request.k());
@@ -84,7 +84,7 @@ public class DisputesResource {
 
     @POST
     @Path("answers")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(
             operationId = "answerDispute",
             summary = "Answer a dispute as the owner",

@@ -23,7 +23,7 @@ import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RequestWithAlternatives;
 import com.jitrace.app.web.security.address.ClientAddress;
 import com.jitrace.app.web.security.address.GeolocationSources;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
@@ -187,7 +187,7 @@ public class ItemsResource {
     @POST
     @Path("checks")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(operationId = "checkItemAtPlace", summary = "Get the verdict for a region or city", description = """
             **The reasons for a place**
 

@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.consumer;
 
 import com.jitrace.app.consumer.ownership.HandoverService;
 import com.jitrace.app.organisation.account.ApiKeyScope;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -66,7 +66,7 @@ public class OffersResource {
     @POST
     @Path("offers")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(operationId = "openOffer", summary = "Create an invitation to take an item over")
     public void invite(@BeanParam ItemAddress address, OfferRequest request) {
         OwnerRequestSupport.granted(handoverService.invite(
@@ -78,7 +78,7 @@ public class OffersResource {
     @POST
     @Path("offers/readings")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(operationId = "readOffer", summary = "Get an invitation's expiry and who accepted it")
     public OfferAnswer read(@BeanParam ItemAddress address, OfferReading request) {
         HandoverService.OpenOffer offer =
@@ -90,9 +90,9 @@ public class OffersResource {
     @POST
     @Path("offers/acceptances")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(operationId = "acceptOffer", summary = "Accept an invitation to take the item over")
-    @APIResponseSchema(value = OwnerSequence.class, responseCode = "202")
+    @APIResponseSchema(value = OwnerSequenceResponse.class, responseCode = "202")
     public Response accept(@BeanParam ItemAddress address, OfferAcceptance request) {
         return OwnerRequestSupport.waiting(handoverService.accept(
                 ownerRequestSupport.item(address),
@@ -103,7 +103,7 @@ public class OffersResource {
     @POST
     @Path("offers/cancellations")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(
             operationId = "cancelOffer",
             summary = "End an invitation",
@@ -115,9 +115,9 @@ public class OffersResource {
     @POST
     @Path("transfers")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(operationId = "transferItem", summary = "Hand the item over")
-    @APIResponseSchema(value = OwnerSequence.class, responseCode = "202")
+    @APIResponseSchema(value = OwnerSequenceResponse.class, responseCode = "202")
     public Response handOver(@BeanParam ItemAddress address, OwnerTransfer request) {
         return OwnerRequestSupport.waiting(handoverService.handOver(
                 ownerRequestSupport.item(address), request.invite(), request.k(), request.sig()));

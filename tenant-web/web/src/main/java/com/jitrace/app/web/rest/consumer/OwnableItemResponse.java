@@ -46,7 +46,7 @@ public record OwnableItemResponse(
         @Schema(description = "ISO 3166-1: where it was sold, or else is meant to be sold")
         Optional<String> country,
 
-        Optional<ItemOwner> owner,
+        Optional<ItemOwnerResponse> owner,
         Optional<DisputeMark> dispute,
         @Schema(description = "Why no claim can succeed") Optional<OwnerRefusal> notClaimable,
 

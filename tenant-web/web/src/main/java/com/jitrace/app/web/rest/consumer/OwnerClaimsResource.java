@@ -6,7 +6,7 @@ import com.jitrace.app.consumer.ownership.PurchaseDetails;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RequestWithAlternatives;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -77,7 +77,7 @@ public class OwnerClaimsResource {
     @POST
     @Path("checks")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(
             operationId = "checkHiddenCode",
             summary = "Compare the hidden code",
@@ -90,7 +90,7 @@ public class OwnerClaimsResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(operationId = "claimItem", summary = "Become the first owner", description = """
             A right hidden code is refused with `CONTRADICTS_RECORD` if the unsold item is missing, lost or recorded \
             far away, with `NOT_FOR_SALE` if it is not released, with `CODE_KNOWN` after a return, a dispute or one \
@@ -98,7 +98,7 @@ public class OwnerClaimsResource {
             `ALREADY_OWNED` if somebody was first. If the record names no territory, or the holder records nothing, \
             distance alone refuses nothing, but alerts the brand.\
             """)
-    @APIResponseSchema(value = OwnerSequence.class, responseCode = "202")
+    @APIResponseSchema(value = OwnerSequenceResponse.class, responseCode = "202")
     public Response claim(@BeanParam ItemAddress address, OwnerClaim request) {
         OwnableItem item = ownerRequestSupport.item(address);
         return OwnerRequestSupport.waiting(guessProofOfWork.hiddenCode(

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -49,7 +49,7 @@ public class OwnerProofsResource {
     @POST
     @Path("proofs")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(
             operationId = "openProofLink",
             summary = "Create a link that proves ownership",
@@ -62,7 +62,7 @@ public class OwnerProofsResource {
     @POST
     @Path("proofs/endings")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(
             operationId = "endProofLink",
             summary = "End a proof link",
@@ -74,7 +74,7 @@ public class OwnerProofsResource {
     @POST
     @Path("proofs/answers")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(
             operationId = "answerProofChallenge",
             summary = "Answer a viewer's challenge to a proof link",
@@ -87,7 +87,7 @@ public class OwnerProofsResource {
     @Path("certificates")
     @Produces({"application/pdf", "application/vc", "application/vc+jwt"})
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(
             operationId = "createCertificate",
             summary = "Get a certificate as a file",

@@ -50,7 +50,7 @@ class OwnerRequestSupport {
 
     /** 202 with the owner sequence that the item has once the act is final. */
     static Response waiting(OwnerRequestResult<Long> answer) {
-        return Response.accepted(new OwnerSequence(granted(answer))).build();
+        return Response.accepted(new OwnerSequenceResponse(granted(answer))).build();
     }
 
     static void unlessTooSoon(long waitSeconds) {

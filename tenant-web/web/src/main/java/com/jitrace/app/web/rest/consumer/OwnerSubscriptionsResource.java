@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -74,7 +74,7 @@ public class OwnerSubscriptionsResource {
     @POST
     @Path("readings")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(operationId = "readOwnerSubscriptions", summary = "See where an owner is told", description = """
             Signed with the act subscriptions; for is empty.
 
@@ -103,7 +103,7 @@ public class OwnerSubscriptionsResource {
     @POST
     @Path("push")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(
             operationId = "subscribeOwnerByPush",
             summary = "Send messages to a phone",
@@ -117,7 +117,7 @@ public class OwnerSubscriptionsResource {
     @POST
     @Path("mail")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(
             operationId = "subscribeOwnerByMail",
             summary = "Send messages to a mail address",
@@ -132,7 +132,7 @@ public class OwnerSubscriptionsResource {
     @POST
     @Path("news")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(
             operationId = "chooseOwnerNews",
             summary = "Choose to get the brand's news",
@@ -145,7 +145,7 @@ public class OwnerSubscriptionsResource {
     @POST
     @Path("endings")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(
             operationId = "unsubscribeOwner",
             summary = "Erase an owner's phones or address",

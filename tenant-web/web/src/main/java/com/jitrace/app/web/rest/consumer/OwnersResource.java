@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.ResponseLanguage;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import com.jitrace.chain.entry.OwnersWord;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -66,13 +66,13 @@ public class OwnersResource {
     @POST
     @Path("flags")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(
             operationId = "flagItem",
             summary = "Record an owner's statement, such as stolen",
             description =
                     "The item is stolen or found; withdraw voids open offers, veto stops a recovery, and renounce gives the item up.")
-    @APIResponseSchema(value = OwnerSequence.class, responseCode = "202")
+    @APIResponseSchema(value = OwnerSequenceResponse.class, responseCode = "202")
     public Response flag(@BeanParam ItemAddress address, OwnerFlag request) {
         OwnersWord.Kind kind = Stream.of(OwnersWord.Kind.values())
                 .filter(one -> one.written().equals(request.act()))
@@ -86,7 +86,7 @@ public class OwnersResource {
     @POST
     @Path("erasures")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(
             operationId = "eraseOwnerWords",
             summary = "Erase what owners typed",

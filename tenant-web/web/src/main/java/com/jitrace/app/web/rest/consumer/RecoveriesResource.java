@@ -5,7 +5,7 @@ import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.ownership.RecoveryCase;
 import com.jitrace.app.organisation.account.ApiKeyScope;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -60,7 +60,7 @@ public class RecoveriesResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(operationId = "askForRecovery", summary = "Ask the brand for a new key")
     public RecoveryAnswer ask(@BeanParam ItemAddress address, RecoveryRequest request) {
         OwnableItem item = ownerRequestSupport.item(address);
@@ -74,7 +74,7 @@ public class RecoveriesResource {
     @POST
     @Path("readings")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(operationId = "readRecovery", summary = "Get the stage of a recovery")
     public RecoveryAnswer follow(@BeanParam ItemAddress address, RecoveryKey request) {
         return RecoveryAnswer.of(itemRecoveryService.follow(ownerRequestSupport.item(address), request.k()));
@@ -83,7 +83,7 @@ public class RecoveriesResource {
     @POST
     @Path("cancellations")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(operationId = "cancelRecovery", summary = "Cancel the request for a new key")
     public void withdraw(@BeanParam ItemAddress address, RecoveryKey request) {
         itemRecoveryService.withdraw(ownerRequestSupport.item(address), request.k());
@@ -92,12 +92,12 @@ public class RecoveriesResource {
     @POST
     @Path("completions")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(
             operationId = "completeRecovery",
             summary = "Finish a recovery",
             description = "Possible 14 days after the brand's announcement.")
-    @APIResponseSchema(value = OwnerSequence.class, responseCode = "202")
+    @APIResponseSchema(value = OwnerSequenceResponse.class, responseCode = "202")
     public Response finish(@BeanParam ItemAddress address, RecoveryCompletion request) {
         return OwnerRequestSupport.waiting(
                 itemRecoveryService.finish(ownerRequestSupport.item(address), request.k(), request.sig()));

@@ -76,7 +76,7 @@ public record VerdictResponse(
                         "Only for a serial that can be guessed, and is not looked up: the recalls of some of the product's items")
         Optional<List<VerdictRecall>> possibleRecalls,
 
-        Optional<ItemOwner> owner,
+        Optional<ItemOwnerResponse> owner,
         VerdictChecks checks,
 
         @Schema(description = "The brand's acts about this item that are not certified yet")

@@ -27,10 +27,10 @@ import com.jitrace.app.web.rest.attachment.AttachmentParameters;
 import com.jitrace.app.web.rest.catalogue.ProductsResource;
 import com.jitrace.app.web.rest.code.SerialParameters;
 import com.jitrace.app.web.rest.label.LabelOptions;
-import com.jitrace.app.web.rest.line.LinePlace;
+import com.jitrace.app.web.rest.line.LinePlaceParameters;
 import com.jitrace.app.web.rest.part.SheetParameters;
 import com.jitrace.app.web.security.operation.BodyLimit;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -60,7 +60,7 @@ public class DryRunsResource {
     @Path("products")
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    @NeedsScope(ApiKeyScope.CATALOGUE)
+    @RequiredApiScope(ApiKeyScope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryCatalogueFile", summary = "Try a catalogue")
     public DryRunResponse products(@Context HttpHeaders headers, @BeanParam ColumnParameters columns, byte[] file) {
@@ -71,7 +71,7 @@ public class DryRunsResource {
     @Path("code-orders")
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "tryCodeOrder", summary = "Try an order for several products")
     public DryRunResponse codes(@BeanParam LabelOptions labels, @BeanParam ColumnParameters columns, byte[] file) {
         return answer(columns.in(CodeOrderImporter.KIND, labels.options()), file);
@@ -81,7 +81,7 @@ public class DryRunsResource {
     @Path("lots")
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryLotFile", summary = "Try a file of lots")
     public DryRunResponse lots(@BeanParam ColumnParameters columns, byte[] file) {
@@ -92,7 +92,7 @@ public class DryRunsResource {
     @Path("translations")
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(ApiKeyScope.CATALOGUE)
+    @RequiredApiScope(ApiKeyScope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryTranslationFile", summary = "Try a file of translations")
     public DryRunResponse translations(@BeanParam ColumnParameters columns, byte[] file) {
@@ -103,7 +103,7 @@ public class DryRunsResource {
     @Path("sites")
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER})
-    @NeedsScope(ApiKeyScope.PARTNERS)
+    @RequiredApiScope(ApiKeyScope.PARTNERS)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "trySiteFile", summary = "Try a file of sites")
     public DryRunResponse sites(@BeanParam ColumnParameters columns, byte[] file) {
@@ -114,7 +114,7 @@ public class DryRunsResource {
     @Path("tiers")
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR})
-    @NeedsScope(ApiKeyScope.PARTNERS)
+    @RequiredApiScope(ApiKeyScope.PARTNERS)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryPartnerFile", summary = "Try a file of partners")
     public DryRunResponse tiers(
@@ -126,10 +126,10 @@ public class DryRunsResource {
     @Path("packing-files")
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryLineFile", summary = "Try a line's file")
-    public DryRunResponse packing(@BeanParam LinePlace place, @BeanParam ColumnParameters columns, byte[] file) {
+    public DryRunResponse packing(@BeanParam LinePlaceParameters place, @BeanParam ColumnParameters columns, byte[] file) {
         return answer(columns.in(LineImporter.KIND, place.options(lastPlaceService)), file);
     }
 
@@ -143,7 +143,7 @@ public class DryRunsResource {
         "application/ld+json",
         "application/json"
     })
-    @NeedsScope(ApiKeyScope.CATALOGUE)
+    @RequiredApiScope(ApiKeyScope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryPassportFile", summary = "Try a file of passports")
     public DryRunResponse passports(
@@ -159,7 +159,7 @@ public class DryRunsResource {
     @Path("waste-files")
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryWasteFile", summary = "Try a file of wasted labels")
     public DryRunResponse waste(
@@ -173,7 +173,7 @@ public class DryRunsResource {
     @POST
     @Path("adoptions")
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "trySerialFile", summary = "Try a file of serials")
     public DryRunResponse serials(@BeanParam SerialParameters said, @BeanParam ColumnParameters columns, byte[] file) {
@@ -184,7 +184,7 @@ public class DryRunsResource {
     @Path("attachments")
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER})
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryAttachmentFile", summary = "Try a sheet of files")
     public DryRunResponse attachments(
@@ -199,7 +199,7 @@ public class DryRunsResource {
     @Path("supplier-sheets")
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "trySupplierSheet", summary = "Try a supplier's sheet")
     public DryRunResponse supplierSheet(

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.supply.decision.GatePartUnit;
 import com.jitrace.app.supply.decision.GateRefusalReason;
-import com.jitrace.app.supply.part.EnteredBy;
+import com.jitrace.app.supply.part.PartRecordOrigin;
 import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.supply.receiving.GateScanService;
 import com.jitrace.app.supply.source.PartComparisonService;
@@ -97,7 +97,7 @@ public record GateScanResponse(
         Optional<Integer> parts,
 
         @Schema(description = "With unit: the first of its parts that must not come in")
-        Optional<List<GateUnitTrouble>> troubles) {
+        Optional<List<GateUnitProblem>> troubles) {
 
     @Schema(description = "What is not on record is empty")
     public record GatePartRecord(
@@ -108,7 +108,7 @@ public record GateScanResponse(
             Optional<String> supplier,
 
             @Schema(description = "Present if the manufacturer has signed the record for its supplier")
-            Optional<EnteredBy> entered,
+            Optional<PartRecordOrigin> entered,
 
             String serial,
             String lot,
@@ -193,7 +193,7 @@ public record GateScanResponse(
                 Optional.of(decided.again()),
                 scan.unit().map(GatePartUnit::id),
                 scan.unit().map(GatePartUnit::parts),
-                scan.unit().map(GateUnitTrouble::of));
+                scan.unit().map(GateUnitProblem::of));
     }
 
     static GateScanResponse of(GateScanService.MeasurementsAsked asked) {

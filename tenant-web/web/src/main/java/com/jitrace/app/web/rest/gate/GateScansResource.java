@@ -9,7 +9,7 @@ import com.jitrace.app.supply.source.PartComparisonService;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.ResponseLanguage;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -47,7 +47,7 @@ public class GateScansResource {
     private PartComparisonService partComparisonService;
 
     @POST
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @ScanListLimitInterceptor.Checked
     @Operation(operationId = "scanAtGate", summary = "Judge scanned parts", description = """
             Takes one scan, or up to 100 in scans. If one of them has the wrong form, none is judged.

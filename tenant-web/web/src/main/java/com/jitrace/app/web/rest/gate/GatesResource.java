@@ -11,7 +11,7 @@ import com.jitrace.app.supply.receiving.ReceivingGateService;
 import com.jitrace.app.supply.receiving.WaitingPartQueries;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -105,7 +105,7 @@ public class GatesResource {
 
     @POST
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "openGate", summary = "Open a receiving gate")
     @APIResponseSchema(value = OpenedGate.class, responseCode = "201")
     public Response open(GateOpeningRequest request) {
@@ -124,7 +124,7 @@ public class GatesResource {
     @POST
     @Path("{gate}/closings")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "closeGate", summary = "Close a receiving gate")
     @APIResponse(responseCode = "204", description = "Closed")
     public void close(@PathParam("gate") String gate) {

@@ -8,7 +8,7 @@ import com.jitrace.app.supply.receiving.PartHoldService;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RequestWithAlternatives;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -104,7 +104,7 @@ public class HoldsResource {
     }
 
     @POST
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "placeHold", summary = "Hold a lot or items")
     public PlacedHold hold(HoldRequest request) {
         return partHoldService
@@ -119,7 +119,7 @@ public class HoldsResource {
     @POST
     @Path("{id}/lifts")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "liftHold",
             summary = "Lift a hold",

@@ -8,7 +8,7 @@ import com.jitrace.app.supply.receiving.WaitingPartQueries;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -119,7 +119,7 @@ public class QuarantinedGoodsResource {
 
     @POST
     @Path("openings")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "openQuarantinedUnit",
             summary = "Open a unit that was put aside",

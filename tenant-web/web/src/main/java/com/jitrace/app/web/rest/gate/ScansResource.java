@@ -8,7 +8,7 @@ import com.jitrace.app.supply.receiving.GateOverrideService;
 import com.jitrace.app.supply.receiving.QuarantineService;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -58,7 +58,7 @@ public class ScansResource {
 
     @POST
     @Path("quarantines")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "quarantinePart", summary = "Put an accepted part aside")
     public StoredGateDecision putAside(@PathParam("scan") String scan, DecisionChangeRequest request) {
         return switch (quarantineService.putAside(scan, request.words())) {
@@ -69,7 +69,7 @@ public class ScansResource {
 
     @POST
     @Path("overrides")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "requestOverride",
             summary = "Ask to let a refused part in",

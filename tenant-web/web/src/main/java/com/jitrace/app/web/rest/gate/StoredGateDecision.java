@@ -60,7 +60,7 @@ public record StoredGateDecision(
         Optional<Integer> parts,
 
         @Schema(description = "With unit: the first of its parts that must not come in")
-        Optional<List<GateUnitTrouble>> troubles,
+        Optional<List<GateUnitProblem>> troubles,
 
         @Schema(description = "The part number's name") Optional<String> product,
 
@@ -102,7 +102,7 @@ public record StoredGateDecision(
                 scan.decidedByName(),
                 scan.unit().map(GatePartUnit::id),
                 scan.unit().map(GatePartUnit::parts),
-                scan.unit().map(GateUnitTrouble::of),
+                scan.unit().map(GateUnitProblem::of),
                 view.map(DecidedScanQueries.View::product),
                 view.map(found -> found.scan().measured()),
                 view.map(DecidedScanQueries.View::standing),

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.insight;
 
 import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
-import com.jitrace.app.insight.numbers.StockFigures;
+import com.jitrace.app.insight.numbers.StockCounts;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -82,14 +82,14 @@ public class NumbersResource {
         };
     }
 
-    private static <K> List<NumbersRow> rows(Map<K, StockFigures> sums, Function<K, String> key) {
+    private static <K> List<NumbersRow> rows(Map<K, StockCounts> sums, Function<K, String> key) {
         return sums.entrySet().stream()
                 .map(sum -> row(key.apply(sum.getKey()), sum.getValue()))
                 .sorted(Comparator.comparing(NumbersRow::key))
                 .toList();
     }
 
-    private static NumbersRow row(String key, StockFigures sum) {
+    private static NumbersRow row(String key, StockCounts sum) {
         return new NumbersRow(key, sum.stock(), sum.onTheWay(), sum.late(), sum.sold(), sum.checks());
     }
 }

@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.ListResponse;
 import com.jitrace.app.web.rest.RequestValidation;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -31,7 +31,7 @@ public class CodeOrdersResource {
 
     @POST
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(
             operationId = "orderCodesByFile",
             summary = "Order codes and labels for several products",

@@ -2,9 +2,9 @@ package com.jitrace.app.web.rest.label;
 
 import com.jitrace.app.goods.label.LabelDesign;
 import com.jitrace.app.goods.label.LabelDesignService;
-import com.jitrace.app.goods.label.LabelProof;
+import com.jitrace.app.goods.label.LabelPrintCheck;
 import com.jitrace.app.goods.label.LabelProofService;
-import com.jitrace.app.goods.label.LabelStock;
+import com.jitrace.app.goods.label.LabelPaper;
 import com.jitrace.app.goods.label.Symbology;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
@@ -14,7 +14,7 @@ import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.web.rest.ListResponse;
 import com.jitrace.app.web.rest.NoteResponse;
 import com.jitrace.app.web.rest.RequestValidation;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -50,7 +50,7 @@ public class LabelDesignsResource {
             Optional<String> id,
 
             String name,
-            Optional<LabelStock> stock,
+            Optional<LabelPaper> stock,
 
             @Schema(description = "Of a roll's label, in millimetres")
             Optional<Integer> width,
@@ -86,7 +86,7 @@ public class LabelDesignsResource {
     public record LabelDesignAnswer(
             String id,
             String name,
-            LabelStock stock,
+            LabelPaper stock,
             int width,
             int height,
             int dpi,
@@ -123,7 +123,7 @@ public class LabelDesignsResource {
     private LabelProofService labelProofService;
 
     @GET
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "listLabelDesigns", summary = "List label designs")
     public List<LabelDesignAnswer> all() {
         return labelDesignService.all().stream()
@@ -133,7 +133,7 @@ public class LabelDesignsResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "saveLabelDesign", summary = "Add or replace a label design")
     @APIResponseSchema(value = LabelDesignAnswer.class, responseCode = "200")
     public Response save(LabelDesignRequest request) {
@@ -149,7 +149,7 @@ public class LabelDesignsResource {
 
     @DELETE
     @Path("{id}")
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "deleteLabelDesign", summary = "Delete a label design")
     public void delete(@PathParam("id") String id) {
         if (!labelDesignService.delete(id)) {
@@ -160,7 +160,7 @@ public class LabelDesignsResource {
     @GET
     @Path("{id}/preview")
     @Produces("*/*")
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "previewLabelDesign", summary = "Draw a label with a sample code")
     @APIResponse(responseCode = "200", description = "The drawing", content = @Content(mediaType = "image/svg+xml"))
     @APIResponse(responseCode = "422", ref = "Refused")
@@ -173,10 +173,10 @@ public class LabelDesignsResource {
         return switch (batch.isEmpty()
                 ? labelProofService.ofSample(design)
                 : labelProofService.ofBatch(design, batch, lot)) {
-            case LabelProof.Printable proof ->
+            case LabelPrintCheck.Printable proof ->
                 Response.ok(proof.svg().getBytes(StandardCharsets.UTF_8), "image/svg+xml")
                         .build();
-            case LabelProof.Unprintable not -> ListResponse.refused(not.faults());
+            case LabelPrintCheck.Unprintable not -> ListResponse.refused(not.faults());
         };
     }
 }

@@ -12,7 +12,7 @@ import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.ResponseLanguage;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -47,7 +47,7 @@ public class LogisticLabelsResource {
 
     @GET
     @Path("logistic-labels")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "downloadLogisticLabels",
             summary = "Download GS1 labels of cases or pallets",
@@ -85,7 +85,7 @@ public class LogisticLabelsResource {
 
     @GET
     @Path("packing-lists")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "downloadPackingList",
             summary = "Download a packing list",

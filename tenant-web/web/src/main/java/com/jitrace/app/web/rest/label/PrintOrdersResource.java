@@ -23,7 +23,7 @@ import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestExceptionMapper;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -110,7 +110,7 @@ public class PrintOrdersResource {
     private PrintReleaseService printReleaseService;
 
     @GET
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "listPrintOrders", summary = "List print orders", description = "Newest first.")
     @APIResponseSchema(value = PrintOrderResponse[].class, responseCode = "200")
     public Response all(@BeanParam PageParameters slice) {
@@ -123,7 +123,7 @@ public class PrintOrdersResource {
     @POST
     @Consumes("application/json")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "orderPrint", summary = "Order labels", description = "Another person must approve it.")
     @APIResponseSchema(value = PrintOrderAsked.class, responseCode = "202")
     public Response order(PrintOrderRequest request) {
@@ -146,7 +146,7 @@ public class PrintOrdersResource {
 
     @GET
     @Path("{id}")
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "getPrintOrder", summary = "Get a print order")
     public PrintOrderResponse one(@PathParam("id") String id) {
         return printOrderViewService.find(id).map(this::describe).orElseThrow(RequestValidation::notFound);
@@ -155,7 +155,7 @@ public class PrintOrdersResource {
     @GET
     @Path("{id}/archive")
     @Produces("*/*")
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "downloadPrintArchive", summary = "Download the labels, once", description = """
             | format | most labels in a file | in an order |
             |---|---|---|
@@ -193,7 +193,7 @@ public class PrintOrdersResource {
     @POST
     @Path("{id}/reopenings")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "reopenPrintOrder", summary = "Allow one more download")
     @APIResponseSchema(value = PrintOrderResponse.class, responseCode = "200")
     public Response reopen(@PathParam("id") String id) {
@@ -203,7 +203,7 @@ public class PrintOrdersResource {
     @POST
     @Path("{id}/withdrawals")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "withdrawPrintOrder", summary = "Withdraw a print order")
     @APIResponseSchema(value = PrintOrderResponse.class, responseCode = "200")
     public Response withdraw(@PathParam("id") String id) {
@@ -213,7 +213,7 @@ public class PrintOrdersResource {
     @POST
     @Path("{id}/reports")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(
             operationId = "reportPrint",
             summary = "Report good and wasted labels",
@@ -227,7 +227,7 @@ public class PrintOrdersResource {
     @Path("{id}/acceptances")
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "acceptPrintReport", summary = "Accept a report and cancel its wasted codes")
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response accept(@PathParam("id") String id, PrintAcceptance request) {
@@ -241,7 +241,7 @@ public class PrintOrdersResource {
     @POST
     @Path("{id}/releases")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "releasePrinted", summary = "Release the items with good labels")
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response release(@PathParam("id") String id, PrintRelease request) {

@@ -14,7 +14,7 @@ import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.BodyLimit;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -52,7 +52,7 @@ public class PackingFilesResource {
 
     @POST
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @BodyLimit(mebibytes = 10)
     @Operation(
             operationId = "importPackingFile",
@@ -61,7 +61,7 @@ public class PackingFilesResource {
                     "The columns are code, case, pallet, lot, made, expires, best before and status. A job records all rows or none.")
     @APIResponseSchema(value = PackingFileAnswer.class, responseCode = "202")
     public Response take(
-            @BeanParam LinePlace place,
+            @BeanParam LinePlaceParameters place,
             @BeanParam ColumnParameters columns,
             @BeanParam ResponseLanguage language,
             byte[] file) {

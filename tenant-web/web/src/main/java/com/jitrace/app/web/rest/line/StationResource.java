@@ -14,7 +14,7 @@ import com.jitrace.app.web.rest.PlaceFields;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -81,7 +81,7 @@ public class StationResource {
     private LastPlaceService lastPlaceService;
 
     @GET
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "getPackingStation", summary = "Get the open case and pallet")
     public StationAnswer read(@BeanParam ResponseLanguage language) {
         PackingStation station = scanPackingService.station().orElseThrow(RequestValidation::notFound);
@@ -97,7 +97,7 @@ public class StationResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "startPacking", summary = "Start packing by scans")
     @APIResponseSchema(value = StationAnswer.class, responseCode = "200")
     public Response start(StationRequest request, @BeanParam ResponseLanguage language) {
@@ -114,7 +114,7 @@ public class StationResource {
     @POST
     @Path("scans")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "scanForPacking", summary = "Scan an item or a label")
     @APIResponseSchema(value = StationAnswer.class, responseCode = "200")
     public Response scan(StationScan request, @BeanParam ResponseLanguage language) {
@@ -123,7 +123,7 @@ public class StationResource {
 
     @POST
     @Path("closings")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "closePackingUnit", summary = "Close a case or pallet early")
     @APIResponseSchema(value = StationAnswer.class, responseCode = "200")
     public Response close(@BeanParam ResponseLanguage language) {
@@ -132,7 +132,7 @@ public class StationResource {
 
     @POST
     @Path("reversals")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "undoPackingScan", summary = "Take back the last scan")
     @APIResponseSchema(value = StationAnswer.class, responseCode = "200")
     public Response undo(@BeanParam ResponseLanguage language) {
@@ -140,7 +140,7 @@ public class StationResource {
     }
 
     @DELETE
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "finishPacking", summary = "Finish packing by scans")
     public void finish() {
         scanPackingService.finish();

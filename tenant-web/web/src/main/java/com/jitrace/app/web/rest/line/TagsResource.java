@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -55,7 +55,7 @@ public class TagsResource {
     private NfcTagService nfcTagService;
 
     @GET
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "listTags", summary = "List the items with NFC tags", description = "Newest first.")
     @APIResponseSchema(value = TagRangeAnswer[].class, responseCode = "200")
     public Response all(@BeanParam PageParameters slice) {
@@ -75,7 +75,7 @@ public class TagsResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "askForTagFile", summary = "Ask for an NFC set-up file", description = """
             Another person must approve it. The file is downloaded like an export.
 
@@ -115,7 +115,7 @@ public class TagsResource {
     @DELETE
     @Path("{id}")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "withdrawTags", summary = "Stop checking these tags")
     public void withdraw(@PathParam("id") String id) {
         if (!nfcTagService.withdraw(id)) {

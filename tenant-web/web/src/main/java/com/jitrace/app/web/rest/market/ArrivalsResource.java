@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.rest.RequestValidation;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -87,7 +87,7 @@ public class ArrivalsResource {
     @Path("silent-partners")
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(ApiKeyScope.PARTNERS)
+    @RequiredApiScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "setPartnerSilent", summary = "Say whether a partner has stopped recording")
     @APIResponse(responseCode = "204", description = "Stored")
     public Response silence(SilenceRequest request) {

@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.market;
 
 import com.jitrace.app.channel.inspection.InspectedItem;
 import com.jitrace.app.channel.inspection.SellerInspectionService;
-import com.jitrace.app.channel.inspection.SellerVisit;
+import com.jitrace.app.channel.inspection.SellerInspection;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -95,7 +95,7 @@ public class VisitsResource {
     @APIResponseSchema(value = VisitAnswer.class, responseCode = "201")
     public Response record(VisitRequest request) {
         Optional<PlaceInput> where = request.where();
-        return switch (sellerInspectionService.record(new SellerVisit(
+        return switch (sellerInspectionService.record(new SellerInspection(
                 request.bought().orElse(false),
                 request.seller(),
                 where.map(PlaceInput::region).orElse(""),

@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.rest.PlaceFields;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -105,7 +105,7 @@ public class DeliveryReportsResource {
     @POST
     @Path("decisions")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "settleDeliveryReport", summary = "Decide about missing or damaged pieces")
     @APIResponseSchema(value = SettlementAnswer.class, responseCode = "200")
     public Response decide(SettlementRequest request) {

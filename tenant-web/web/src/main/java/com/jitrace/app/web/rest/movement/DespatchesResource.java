@@ -11,7 +11,7 @@ import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -74,7 +74,7 @@ public class DespatchesResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "announceDespatch", summary = "Announce a despatch or replace its lines")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     @APIResponseSchema(value = AnnouncedDespatch.class, responseCode = "200")
@@ -90,7 +90,7 @@ public class DespatchesResource {
 
     @DELETE
     @Path("{id}/surplus")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "removeSurplus", summary = "Take extra goods out of the count")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public void removeSurplus(@PathParam("id") String id) {

@@ -16,7 +16,7 @@ import com.jitrace.app.web.rest.FindingResponse;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.BodyLimit;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -76,7 +76,7 @@ public class ImportsResource {
 
     @POST
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "readImport", summary = "Make the dry run of a CSV or XLSX file", description = """
             The names in the header identify the columns.
@@ -136,7 +136,7 @@ public class ImportsResource {
     @POST
     @Path("{id}/columns")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "assignImportColumns",
             summary = "Map a file's columns to fields",
@@ -156,7 +156,7 @@ public class ImportsResource {
     @POST
     @Path("{id}/cells")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "changeImportCell", summary = "Change one cell")
     @APIResponse(
             responseCode = "200",
@@ -188,7 +188,7 @@ public class ImportsResource {
     @POST
     @Path("{id}/commits")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "commitImport", summary = "Record a file's rows")
     @APIResponse(
             responseCode = "200",

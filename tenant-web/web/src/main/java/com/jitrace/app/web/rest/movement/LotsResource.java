@@ -20,7 +20,7 @@ import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.security.operation.BodyLimit;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -125,7 +125,7 @@ public class LotsResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "writeLot", summary = "Store the days and attributes of a lot")
     @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response write(LotRequest request) {
@@ -139,7 +139,7 @@ public class LotsResource {
     @POST
     @Path("imports")
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @BodyLimit(mebibytes = 10)
     @Operation(
             operationId = "importLots",
@@ -154,7 +154,7 @@ public class LotsResource {
     @POST
     @Path("assignments")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "assignLot", summary = "Name the lot of released items")
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response assign(LotAssignment request, @BeanParam ResponseLanguage language) {

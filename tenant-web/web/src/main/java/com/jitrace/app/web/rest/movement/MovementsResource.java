@@ -1,15 +1,15 @@
 package com.jitrace.app.web.rest.movement;
 
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.CorrectRecord;
+import com.jitrace.app.goods.movement.command.CorrectRecordCommand;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
-import com.jitrace.app.goods.movement.command.PackGoods;
-import com.jitrace.app.goods.movement.command.ReleaseGoods;
-import com.jitrace.app.goods.movement.command.ReturnGoods;
-import com.jitrace.app.goods.movement.command.SellGoods;
-import com.jitrace.app.goods.movement.command.ShipGoods;
-import com.jitrace.app.goods.movement.command.TransferGoods;
-import com.jitrace.app.goods.movement.command.UnpackGoods;
+import com.jitrace.app.goods.movement.command.PackGoodsCommand;
+import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
+import com.jitrace.app.goods.movement.command.ReturnGoodsCommand;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
+import com.jitrace.app.goods.movement.command.SiteTransferCommand;
+import com.jitrace.app.goods.movement.command.UnpackGoodsCommand;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.LastPlaceService;
@@ -29,7 +29,7 @@ import com.jitrace.app.web.rest.movement.MovementRequest.ReturnRequest;
 import com.jitrace.app.web.rest.movement.MovementRequest.SaleRequest;
 import com.jitrace.app.web.rest.movement.MovementRequest.ShipmentRequest;
 import com.jitrace.app.web.rest.movement.MovementRequest.UnpackingRequest;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -87,7 +87,7 @@ public class MovementsResource {
     @POST
     @Path("releases")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "releaseGoods", summary = "Release goods for sale")
     @RequestBody(content = @Content(example = """
             {"batch": "7F3KQ", "first": 0, "last": 99, "lot": "L-224"}
@@ -97,7 +97,7 @@ public class MovementsResource {
         movementService.requireRightToRelease();
         return movementResponses.of(
                 movementService.record(
-                        new ReleaseGoods(request.selection(), request.lot(), where(request)), request.packValues()),
+                        new ReleaseGoodsCommand(request.selection(), request.lot(), where(request)), request.packValues()),
                 request.codes(),
                 language);
     }
@@ -105,7 +105,7 @@ public class MovementsResource {
     @POST
     @Path("shipments")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "shipGoods", summary = "Ship goods to a partner")
     @RequestBody(content = @Content(example = """
             {"unit": "340123450000000017", "to": "9c41d2a7b3e84f5a8c6d0e1f2a3b4c5d", "advice": {"order": "4500017",
@@ -115,7 +115,7 @@ public class MovementsResource {
     public Response ship(ShipmentRequest request, @BeanParam ResponseLanguage language) {
         return movementResponses.of(
                 movementService.record(
-                        new ShipGoods(request.selection(), request.to(), where(request))
+                        new ShipGoodsCommand(request.selection(), request.to(), where(request))
                                 .with(request.advice().map(AdviceFields::read).orElse(DespatchAdvice.NONE)),
                         request.packValues()),
                 request.codes(),
@@ -124,7 +124,7 @@ public class MovementsResource {
 
     @POST
     @Path("sales")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "sellGoods", summary = "Sell goods", description = """
             The region is required, because consumers see where an item was sold.
 
@@ -148,7 +148,7 @@ public class MovementsResource {
         Optional<Long> at = request.at().map(time -> RequestValidation.time(time, "at", now));
         return movementResponses.of(
                 movementService.sell(
-                        new SellGoods(goods, where, at),
+                        new SellGoodsCommand(goods, where, at),
                         request.packValues(),
                         RestResponses.keyed(http, address, language.chosen())),
                 request.codes(),
@@ -158,19 +158,19 @@ public class MovementsResource {
     @POST
     @Path("transfers")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "transferGoods", summary = "Move goods to another own site")
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response transfer(MovementRequest.TransferRequest request, @BeanParam ResponseLanguage language) {
         GoodsSelection goods = request.selection();
         PlaceInput to = where(request, request.site())
                 .orElseThrow(() -> RequestValidation.refuse("PLACE", "A transfer needs \"site\" or \"region\"."));
-        return movementResponses.of(movementService.record(new TransferGoods(goods, to)), request.codes(), language);
+        return movementResponses.of(movementService.record(new SiteTransferCommand(goods, to)), request.codes(), language);
     }
 
     @POST
     @Path("returns")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "returnGoods", summary = "Take back a sale")
     @RequestBody(content = @Content(example = """
             {"codes": ["7F3KQXSJM1BPHGQSPCDN"], "region": "DE-HH"}
@@ -178,14 +178,14 @@ public class MovementsResource {
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response takeBack(ReturnRequest request, @BeanParam ResponseLanguage language) {
         return movementResponses.of(
-                movementService.record(new ReturnGoods(request.selection(), where(request)), request.packValues()),
+                movementService.record(new ReturnGoodsCommand(request.selection(), where(request)), request.packValues()),
                 request.codes(),
                 language);
     }
 
     @POST
     @Path("packings")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "packGoods", summary = "Pack goods into a case or pallet")
     @RequestBody(content = @Content(example = """
             {"batch": "7F3KQ", "first": 0, "last": 23, "sscc": "340123450000000017"}
@@ -194,30 +194,30 @@ public class MovementsResource {
     public Response pack(PackingRequest request, @BeanParam ResponseLanguage language) {
         return packed(
                 movementService.record(
-                        new PackGoods(request.selection(), request.into(), request.sscc(), where(request))),
+                        new PackGoodsCommand(request.selection(), request.into(), request.sscc(), where(request))),
                 request,
                 language);
     }
 
     @POST
     @Path("unpackings")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "unpackGoods", summary = "Take goods out of a case or pallet")
     @APIResponseSchema(value = PackingAnswer.class, responseCode = "202")
     public Response unpack(UnpackingRequest request, @BeanParam ResponseLanguage language) {
         return packed(
-                movementService.record(new UnpackGoods(request.selection(), request.from(), where(request))),
+                movementService.record(new UnpackGoodsCommand(request.selection(), request.from(), where(request))),
                 request,
                 language);
     }
 
     @POST
     @Path("corrections")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "correctRecord", summary = "Take back a recorded movement")
     @APIResponseSchema(value = CorrectionResponse.class, responseCode = "202")
     public Response correct(CorrectionRequest request, @BeanParam ResponseLanguage language) {
-        RecordingResult outcome = movementService.record(new CorrectRecord(request.submission(), where(request)));
+        RecordingResult outcome = movementService.record(new CorrectRecordCommand(request.submission(), where(request)));
         if (outcome instanceof RecordingResult.Waiting waiting) {
             List<String> leftOut =
                     waiting.leftOut().stream().map(ItemRangeOrUnit::toString).toList();

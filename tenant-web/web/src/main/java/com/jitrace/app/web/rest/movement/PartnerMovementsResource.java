@@ -3,10 +3,10 @@ package com.jitrace.app.web.rest.movement;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.movement.command.MovementCommand;
-import com.jitrace.app.goods.movement.command.ReceiveGoods;
-import com.jitrace.app.goods.movement.command.SellGoods;
-import com.jitrace.app.goods.movement.command.ShipGoods;
-import com.jitrace.app.goods.movement.command.StepForPartner;
+import com.jitrace.app.goods.movement.command.ReceiveGoodsCommand;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
+import com.jitrace.app.goods.movement.command.PartnerStepCommand;
 import com.jitrace.app.goods.recording.LastPlaceService;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.account.Allowed;
@@ -18,7 +18,7 @@ import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.rest.movement.MovementRequest.PartnerSaleRequest;
 import com.jitrace.app.web.rest.movement.MovementRequest.ReturnRequest;
 import com.jitrace.app.web.rest.movement.MovementRequest.ShipmentRequest;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -54,7 +54,7 @@ public class PartnerMovementsResource {
 
     @POST
     @Path("partner-returns")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "returnFromPartner",
             summary = "Take goods back from a partner that records nothing",
@@ -69,7 +69,7 @@ public class PartnerMovementsResource {
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response takeBack(ReturnRequest request, @BeanParam ResponseLanguage language) {
         return record(
-                new ReceiveGoods(request.selection(), request.where().or(lastPlaceService::ofOwnSite)),
+                new ReceiveGoodsCommand(request.selection(), request.where().or(lastPlaceService::ofOwnSite)),
                 request,
                 request.packValues(),
                 language);
@@ -77,30 +77,30 @@ public class PartnerMovementsResource {
 
     @POST
     @Path("partner-transfers")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "transferFromPartner", summary = "Hand such a partner's goods on to another")
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response transfer(ShipmentRequest request, @BeanParam ResponseLanguage language) {
-        ShipGoods shipment = new ShipGoods(request.selection(), request.to(), request.where())
+        ShipGoodsCommand shipment = new ShipGoodsCommand(request.selection(), request.to(), request.where())
                 .with(request.advice().map(AdviceFields::read).orElse(DespatchAdvice.NONE));
         return record(shipment, request, request.packValues(), language);
     }
 
     @POST
     @Path("partner-sales")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "reportPartnerSale", summary = "Record a sale that such a partner has reported")
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response sell(PartnerSaleRequest request, @BeanParam ResponseLanguage language) {
         PlaceInput where = request.where()
                 .orElseThrow(() -> RequestValidation.refuse("PLACE", "A sale needs \"region\", for example DE-HH."));
         Optional<Long> at = request.at().map(time -> RequestValidation.time(time, "at", clock.millis()));
-        return record(new SellGoods(request.selection(), where, at), request, request.packValues(), language);
+        return record(new SellGoodsCommand(request.selection(), where, at), request, request.packValues(), language);
     }
 
     private Response record(
             MovementCommand step, MovementRequest request, Map<String, String> values, ResponseLanguage language) {
         return movementResponses.of(
-                movementService.record(new StepForPartner(step), values), request.codes(), language);
+                movementService.record(new PartnerStepCommand(step), values), request.codes(), language);
     }
 }

@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.movement;
 import com.jitrace.app.goods.delivery.DeliveryComparison;
 import com.jitrace.app.goods.delivery.DeliveryReceiptService;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.ReceiveGoods;
+import com.jitrace.app.goods.movement.command.ReceiveGoodsCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.LastPlaceService;
 import com.jitrace.app.organisation.account.Allowed;
@@ -14,7 +14,7 @@ import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.movement.MovementRequest.ReceiptRequest;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -78,7 +78,7 @@ public class ReceiptsResource {
 
     @POST
     @Path("receipts")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "receiveGoods", summary = "Receive goods", description = """
             With `"count":true`, the codes are a count of the delivery, and `despatch` names its despatch. Items in \
             `damaged` and `missing` are reported to the sender. A case or pallet is received as a whole, and its \
@@ -95,7 +95,7 @@ public class ReceiptsResource {
     public Response receive(ReceiptRequest request, @BeanParam ResponseLanguage language) {
         if (request.count().isEmpty()) {
             return switch (movementService.record(
-                    new ReceiveGoods(request.selection(), request.where().or(lastPlaceService::ofOwnSite)),
+                    new ReceiveGoodsCommand(request.selection(), request.where().or(lastPlaceService::ofOwnSite)),
                     request.packValues())) {
                 case RecordingResult.Waiting waiting ->
                     received(new ReceiptAnswer(
@@ -133,7 +133,7 @@ public class ReceiptsResource {
 
     @POST
     @Path("receipts/comparisons")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "compareDelivery",
             summary = "Compare a delivery with what was shipped",

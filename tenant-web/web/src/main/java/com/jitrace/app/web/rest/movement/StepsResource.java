@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.movement;
 
 import com.jitrace.app.extension.PackStepService;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.command.RecordStep;
+import com.jitrace.app.goods.movement.command.RecordStepCommand;
 import com.jitrace.app.goods.recording.LastPlaceService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
@@ -11,7 +11,7 @@ import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.FieldResponse;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.SubmissionAccepted;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -71,7 +71,7 @@ public class StepsResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "recordPackStep", summary = "Record a business step of a pack", description = """
             A partner of several brands with own steps is offered each under a name like `x@1f0c9a2e.test`, which \
             works only for that brand's goods. The plain name always means the step of the goods' brand.\
@@ -83,7 +83,7 @@ public class StepsResource {
     public Response record(MovementRequest.BusinessStepRequest request, @BeanParam ResponseLanguage language) {
         return movementResponses.of(
                 movementService.record(
-                        new RecordStep(
+                        new RecordStepCommand(
                                 request.selection(),
                                 request.step(),
                                 request.where().or(lastPlaceService::ofOwnSite)),

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.operator;
 
-import com.jitrace.app.governance.Proposal;
+import com.jitrace.app.governance.GovernanceProposal;
 import com.jitrace.app.governance.ProposalService;
 import com.jitrace.app.organisation.credential.SecretText;
 import java.util.List;
@@ -10,9 +10,9 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 @Schema(name = "ProposalAnswer", description = "A change that takes effect when enough operators have signed it")
 public record ProposalResponse(
         @Schema(description = "Its id") String proposal,
-        Proposal.Kind kind,
+        GovernanceProposal.Kind kind,
         String about,
-        Proposal.State state,
+        GovernanceProposal.State state,
 
         @Schema(description = "The operators that have signed")
         List<String> signedBy,
@@ -48,7 +48,7 @@ public record ProposalResponse(
 
     private static ProposalResponse answer(
             ProposalService.View view, Optional<String> toSign, Optional<SecretText> invitation) {
-        List<Long> submissions = view.state() == Proposal.State.SENT ? List.of(view.outboxId()) : List.of();
+        List<Long> submissions = view.state() == GovernanceProposal.State.SENT ? List.of(view.outboxId()) : List.of();
         return new ProposalResponse(
                 view.id(),
                 view.kind(),

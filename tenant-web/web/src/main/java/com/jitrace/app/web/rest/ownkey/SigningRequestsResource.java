@@ -9,7 +9,7 @@ import com.jitrace.app.web.rest.ListResponse;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.SubmissionAccepted;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -68,7 +68,7 @@ public class SigningRequestsResource {
     @POST
     @Path("{id}/signature")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "signRequest", summary = "Send the key's signature", description = """
             Sign the UTF-8 bytes of the request's `message`, after comparing it with your own records. Its \
             submission is `WAITING` until then. A declined one is `REFUSED` with the reason `DECLINED`.\

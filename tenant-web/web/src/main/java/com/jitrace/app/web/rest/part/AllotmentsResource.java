@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.part.AllotmentService;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -82,7 +82,7 @@ public class AllotmentsResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "grantCodes", summary = "Grant codes to a supplier")
     @APIResponseSchema(value = AllotmentAnswer.class, responseCode = "200")
     public Response grant(AllotmentRequest request) {

@@ -7,7 +7,7 @@ import com.jitrace.app.supply.part.PartFileService;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.catalogue.MediaResource;
 import com.jitrace.app.web.security.operation.BodyLimit;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -36,7 +36,7 @@ public class PartFilesResource {
 
     @POST
     @Consumes(MediaType.WILDCARD)
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
     @BodyLimit(mebibytes = 10)
     @Operation(

@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.part;
 
 import com.jitrace.app.supply.registration.PartRecordProblem;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import java.util.List;
@@ -27,7 +27,7 @@ public record PartRecordFault(
         String problem) {
     private static final int FAULTS_MAX = 1_000;
 
-    static List<PartRecordFault> of(List<FieldFault> faults, Table table) {
+    static List<PartRecordFault> of(List<FieldFault> faults, ImportTable table) {
         return faults.stream()
                 .limit(FAULTS_MAX)
                 .map(fault -> new PartRecordFault(

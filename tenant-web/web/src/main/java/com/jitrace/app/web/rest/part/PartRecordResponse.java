@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.part;
 
-import com.jitrace.app.supply.part.EnteredBy;
+import com.jitrace.app.supply.part.PartRecordOrigin;
 import com.jitrace.app.supply.part.PartRecord;
 import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.supply.part.PartRecordViewService;
@@ -21,7 +21,7 @@ public record PartRecordResponse(
         String party,
 
         @Schema(description = "Present if the manufacturer has signed it for its supplier")
-        Optional<EnteredBy> entered,
+        Optional<PartRecordOrigin> entered,
 
         String serial,
         String lot,

@@ -23,7 +23,7 @@ import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RequestWithAlternatives;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.BodyLimit;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -129,7 +129,7 @@ public class PartRecordsResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "registerPart", summary = "Register a part or lot")
     @APIResponseSchema(value = PartRegistration.class, responseCode = "202")
     public Response register(PartRecordRequest request) {
@@ -177,7 +177,7 @@ public class PartRecordsResource {
     @POST
     @Path("imports")
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @BodyLimit(mebibytes = 4)
     @Operation(
             operationId = "uploadPartRecords",
@@ -218,7 +218,7 @@ public class PartRecordsResource {
     @POST
     @Path("imports/{id}/commits")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "commitPartImport", summary = "Register the parts of a file")
     @APIResponse(
             responseCode = "202",

@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.part.SpecificationService;
 import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.web.rest.RequestValidation;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -77,7 +77,7 @@ public class PartsResource {
     @POST
     @Path("{product}")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CATALOGUE)
+    @RequiredApiScope(ApiKeyScope.CATALOGUE)
     @Operation(
             operationId = "specifyPart",
             summary = "Write the next specification of a part",

@@ -14,7 +14,7 @@ import com.jitrace.app.web.rest.ListResponse;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.BodyLimit;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -95,7 +95,7 @@ public class SupplierSheetsResource {
 
     @POST
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @BodyLimit(mebibytes = 10)
     @Operation(
             operationId = "importSupplierSheet",
@@ -116,7 +116,7 @@ public class SupplierSheetsResource {
     @Path("{batch}/labels")
     @Produces({"application/pdf", "application/json"})
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(
             operationId = "downloadSheetLabels",
             summary = "Download the labels for a supplier's sheet",

@@ -14,7 +14,7 @@ import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -143,7 +143,7 @@ public class SuppliesResource {
     @POST
     @Path("draws")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(
             operationId = "drawCodes",
             summary = "Draw codes",
@@ -191,7 +191,7 @@ public class SuppliesResource {
     @POST
     @Path("draws/{ref}/labels")
     @Produces({"application/pdf", "application/json"})
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(
             operationId = "downloadDrawnLabels",
             summary = "Download labels for the codes of a draw",
@@ -208,7 +208,7 @@ public class SuppliesResource {
     @POST
     @Path("draws/{ref}/lists")
     @Produces({"text/csv", "application/json"})
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "downloadDrawnCodes", summary = "Download the codes of a draw as CSV", description = """
             The manufacturer sees every download, and there can be five.
 

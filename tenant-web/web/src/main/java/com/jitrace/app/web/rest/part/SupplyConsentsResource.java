@@ -8,7 +8,7 @@ import com.jitrace.app.supply.consent.SupplyConsentService;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -93,7 +93,7 @@ public class SupplyConsentsResource {
 
     @POST
     @Path("{id}/endings")
-    @NeedsScope(ApiKeyScope.PARTNERS)
+    @RequiredApiScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "endSupplyConsent", summary = "Decline a supply, or stop further ones")
     public void end(@PathParam("id") String id) {
         if (!consents.end(id)) {

@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.part.DelegationService;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.validation.constraints.Max;
@@ -70,7 +70,7 @@ public class DelegationsResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.PARTNERS)
+    @RequiredApiScope(ApiKeyScope.PARTNERS)
     @Operation(
             operationId = "delegateAuthorisation",
             summary = "Pass an authorisation on",

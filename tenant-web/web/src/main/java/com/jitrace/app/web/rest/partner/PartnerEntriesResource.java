@@ -8,7 +8,7 @@ import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.web.rest.ListResponse;
 import com.jitrace.app.web.rest.RequestValidation;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -40,7 +40,7 @@ public class PartnerEntriesResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.PARTNERS)
+    @RequiredApiScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "changePartnerDetails", summary = "Change a partner's name and details")
     @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response change(@PathParam("party") String party, PartnerEntryRequest request) {

@@ -16,7 +16,7 @@ import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RequestWithAlternatives;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.SubmissionAccepted;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import com.jitrace.chain.entry.Malformed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -124,7 +124,7 @@ public class PartnersResource {
     @Path("invitations")
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(ApiKeyScope.PARTNERS)
+    @RequiredApiScope(ApiKeyScope.PARTNERS)
     @Operation(
             operationId = "invitePartner",
             summary = "Invite a partner",
@@ -159,7 +159,7 @@ public class PartnersResource {
     @Path("{party}/addressees")
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(ApiKeyScope.PARTNERS)
+    @RequiredApiScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "setPartnerAddressees", summary = "Set whom a partner sees as addressees")
     public void show(@PathParam("party") String party, PartnerAddressees request) {
         if (!partnerVisibilityService.show(party, Set.copyOf(request.parties()))) {
@@ -181,7 +181,7 @@ public class PartnersResource {
     @Path("{party}/authorisations")
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(ApiKeyScope.PARTNERS)
+    @RequiredApiScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "authorisePartner", summary = "Authorise a partner", description = """
             `regions` takes ISO 3166 codes, and `territory` narrows them to cities or counties.\
             """)
@@ -221,7 +221,7 @@ public class PartnersResource {
     @DELETE
     @Path("authorisations/{id}")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(ApiKeyScope.PARTNERS)
+    @RequiredApiScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "revokeAuthorisation", summary = "Revoke an authorisation")
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response revoke(@PathParam("id") String id) {

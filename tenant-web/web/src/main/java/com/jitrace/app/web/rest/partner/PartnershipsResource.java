@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.web.rest.RequestValidation;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
@@ -44,7 +44,7 @@ public class PartnershipsResource {
 
     @POST
     @Path("{party}/acceptances")
-    @NeedsScope(ApiKeyScope.PARTNERS)
+    @RequiredApiScope(ApiKeyScope.PARTNERS)
     @Operation(
             operationId = "acceptPartnership",
             summary = "Accept a brand's offer",
@@ -57,7 +57,7 @@ public class PartnershipsResource {
 
     @POST
     @Path("{party}/endings")
-    @NeedsScope(ApiKeyScope.PARTNERS)
+    @RequiredApiScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "leavePartnership", summary = "Decline an offer, or leave a brand")
     public void leave(@PathParam("party") String party) {
         if (!partnershipOfferService.leave(party)) {

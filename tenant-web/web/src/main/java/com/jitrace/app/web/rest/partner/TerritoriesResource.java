@@ -10,7 +10,7 @@ import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.ListResponse;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.SubmissionAccepted;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -88,7 +88,7 @@ public class TerritoriesResource {
     @POST
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(ApiKeyScope.PARTNERS)
+    @RequiredApiScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "moveTerritory", summary = "Change a partner's territory")
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response move(@PathParam("party") String party, TerritoryRequest request) {

@@ -23,7 +23,7 @@ import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.security.operation.BodyLimit;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -178,7 +178,7 @@ public class TiersResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.PARTNERS)
+    @RequiredApiScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "admitOwnPartner", summary = "Admit and authorise a partner")
     @APIResponseSchema(value = AdmissionAnswer.class, responseCode = "202")
     public Response admit(AdmissionRequest request) {
@@ -206,7 +206,7 @@ public class TiersResource {
     @POST
     @Path("imports")
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
-    @NeedsScope(ApiKeyScope.PARTNERS)
+    @RequiredApiScope(ApiKeyScope.PARTNERS)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "importPartners", summary = "Admit partners from CSV or XLSX", description = """
             The columns are name, login, kind, places, days and admits, and for a brand partner number, contact, \
@@ -228,7 +228,7 @@ public class TiersResource {
     @POST
     @Path("{party}/endings")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.PARTNERS)
+    @RequiredApiScope(ApiKeyScope.PARTNERS)
     @Operation(
             operationId = "endPartnership",
             summary = "End a partnership",
@@ -266,7 +266,7 @@ public class TiersResource {
     @DELETE
     @Path("{party}/code-access")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(ApiKeyScope.PARTNERS)
+    @RequiredApiScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "endCodeAccess", summary = "Stop a partner's reading of codes")
     public void stopSharing(@PathParam("party") String party) {
         if (!codeSharingService.stop(party)) {

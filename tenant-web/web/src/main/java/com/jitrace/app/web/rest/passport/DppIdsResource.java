@@ -5,7 +5,7 @@ import com.jitrace.app.passport.format.DppJson;
 import com.jitrace.app.passport.reading.PublicPassportService;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -36,11 +36,11 @@ public class DppIdsResource {
             Optional<String> nextCursor) {}
 
     @Inject
-    private DppReads reads;
+    private DppPassportReader dppPassportReader;
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(operationId = "readDPPIdsByProductIds", summary = "Find the passports of products")
     public DppIdPage find(
             ProductIdQuery query,
@@ -56,7 +56,7 @@ public class DppIdsResource {
         int to = Math.min(all.size(), from + PageParameters.rows(limit, PRODUCTS_MAX));
         return new DppIdPage(
                 all.subList(from, to).stream()
-                        .flatMap(id -> reads.find(id, PublicPassportService.NEWEST, "").stream())
+                        .flatMap(id -> dppPassportReader.find(id, PublicPassportService.NEWEST, "").stream())
                         .map(DppJson::id)
                         .toList(),
                 to < all.size() ? Optional.of(String.valueOf(to)) : Optional.empty());

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class DppsByDateResource {
     @Inject
-    private DppReads reads;
+    private DppPassportReader dppPassportReader;
 
     @GET
     @Operation(
@@ -36,14 +36,14 @@ public class DppsByDateResource {
             content =
                     @Content(
                             mediaType = "application/json",
-                            schema = @Schema(type = SchemaType.OBJECT, description = DppReads.CONTENT)))
+                            schema = @Schema(type = SchemaType.OBJECT, description = DppPassportReader.CONTENT)))
     @APIResponse(responseCode = "403", ref = "OtherProblem")
     public Response read(
             @BeanParam DppQuery query,
-            @QueryParam("representation") @Parameter(description = DppReads.FORMS) @Nullable String representation) {
+            @QueryParam("representation") @Parameter(description = DppPassportReader.FORMS) @Nullable String representation) {
         if (query.time().isEmpty()) {
             throw RequestValidation.missing("date");
         }
-        return reads.answer(query, representation);
+        return dppPassportReader.answer(query, representation);
     }
 }

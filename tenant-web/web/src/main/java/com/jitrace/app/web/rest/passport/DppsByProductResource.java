@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class DppsByProductResource {
     @Inject
-    private DppReads reads;
+    private DppPassportReader dppPassportReader;
 
     @GET
     @Operation(operationId = "readDPPByProductId", summary = "Read a product's passport")
@@ -32,11 +32,11 @@ public class DppsByProductResource {
             content =
                     @Content(
                             mediaType = "application/json",
-                            schema = @Schema(type = SchemaType.OBJECT, description = DppReads.CONTENT)))
+                            schema = @Schema(type = SchemaType.OBJECT, description = DppPassportReader.CONTENT)))
     @APIResponse(responseCode = "403", ref = "OtherProblem")
     public Response read(
             @BeanParam DppQuery query,
-            @QueryParam("representation") @Parameter(description = DppReads.FORMS) @Nullable String representation) {
-        return reads.answer(query, representation);
+            @QueryParam("representation") @Parameter(description = DppPassportReader.FORMS) @Nullable String representation) {
+        return dppPassportReader.answer(query, representation);
     }
 }

@@ -33,7 +33,7 @@ public class DppsResource {
             String granularity) {}
 
     @Inject
-    private DppReads reads;
+    private DppPassportReader dppPassportReader;
 
     @Inject
     private PublicPassportService publicPassportService;
@@ -52,12 +52,12 @@ public class DppsResource {
             content =
                     @Content(
                             mediaType = "application/json",
-                            schema = @Schema(type = SchemaType.OBJECT, description = DppReads.CONTENT)))
+                            schema = @Schema(type = SchemaType.OBJECT, description = DppPassportReader.CONTENT)))
     @APIResponse(responseCode = "403", ref = "OtherProblem")
     public Response read(
             @BeanParam DppQuery query,
-            @QueryParam("representation") @Parameter(description = DppReads.FORMS) @Nullable String representation) {
-        return reads.answer(query, representation);
+            @QueryParam("representation") @Parameter(description = DppPassportReader.FORMS) @Nullable String representation) {
+        return dppPassportReader.answer(query, representation);
     }
 
     @GET
@@ -69,12 +69,12 @@ public class DppsResource {
             content =
                     @Content(
                             mediaType = "application/json",
-                            schema = @Schema(type = SchemaType.OBJECT, description = DppReads.CONTENT)))
+                            schema = @Schema(type = SchemaType.OBJECT, description = DppPassportReader.CONTENT)))
     @APIResponse(responseCode = "403", ref = "OtherProblem")
     public Response element(
             @BeanParam DppQuery query,
             @PathParam("path") @Parameter(description = "Like $.hasBatteryMass.value") String path) {
-        return Response.ok(reads.required(query).element(path).orElseThrow(RequestValidation::notFound))
+        return Response.ok(dppPassportReader.required(query).element(path).orElseThrow(RequestValidation::notFound))
                 .build();
     }
 
@@ -87,7 +87,7 @@ public class DppsResource {
     @APIResponseSchema(value = PassportRevision[].class, responseCode = "200")
     @APIResponse(responseCode = "403", ref = "OtherProblem")
     public Response versions(@BeanParam DppQuery query) {
-        return Response.ok(publicPassportService.history(reads.required(query).passport()).stream()
+        return Response.ok(publicPassportService.history(dppPassportReader.required(query).passport()).stream()
                         .map(one -> new PassportRevision(
                                 Instant.ofEpochMilli(one.writtenAt()).toString(),
                                 one.granularity().id()))
@@ -104,7 +104,7 @@ public class DppsResource {
     @APIResponseSchema(value = PassportProof[].class, responseCode = "200")
     @APIResponse(responseCode = "403", ref = "OtherProblem")
     public Response proofs(@BeanParam DppQuery query) {
-        return Response.ok(reads.required(query).passport().layers().stream()
+        return Response.ok(dppPassportReader.required(query).passport().layers().stream()
                         .map(layer -> PassportProof.of(layer, publicPassportService.proof(layer)))
                         .toList())
                 .build();

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.passport.format.PassportChange;
-import com.jitrace.app.passport.reading.OwnPassport;
+import com.jitrace.app.passport.reading.EditablePassport;
 import com.jitrace.app.passport.reading.PassportListService;
 import com.jitrace.app.passport.version.PassportDraft;
 import com.jitrace.app.passport.writing.PassportResult;
@@ -14,7 +14,7 @@ import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -77,7 +77,7 @@ public class PassportDraftsResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CATALOGUE)
+    @RequiredApiScope(ApiKeyScope.CATALOGUE)
     @Operation(operationId = "savePassportDraft", summary = "Replace a passport's draft")
     @APIResponseSchema(value = DraftSaved.class, responseCode = "200")
     public Response save(PassportDraftRequest request) {
@@ -88,7 +88,7 @@ public class PassportDraftsResource {
     @POST
     @Path("publications")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CATALOGUE)
+    @RequiredApiScope(ApiKeyScope.CATALOGUE)
     @Operation(operationId = "publishPassportDraft", summary = "Publish a draft")
     @APIResponseSchema(value = PassportsResource.PassportsWritten.class, responseCode = "202")
     @APIResponse(
@@ -101,7 +101,7 @@ public class PassportDraftsResource {
     public Response publish(DraftPublicationRequest request) {
         PassportDraft draft = passportListService
                 .find(request.subject(), "")
-                .flatMap(OwnPassport::draft)
+                .flatMap(EditablePassport::draft)
                 .orElseThrow(RequestValidation::notFound);
         return PassportsResource.answer(passportService.publish(
                 draft.pack(), PassportChange.of(request.subject(), draft.values()), Language.ENGLISH));

@@ -7,8 +7,8 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.passport.format.PassportChange;
-import com.jitrace.app.passport.format.PassportFile;
-import com.jitrace.app.passport.reading.OwnPassport;
+import com.jitrace.app.passport.format.PassportImportFile;
+import com.jitrace.app.passport.reading.EditablePassport;
 import com.jitrace.app.passport.reading.PassportListService;
 import com.jitrace.app.passport.reading.RegistryFileService;
 import com.jitrace.app.passport.version.PassportDraft;
@@ -25,7 +25,7 @@ import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.BodyLimit;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import com.jitrace.spi.PassportField;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -180,7 +180,7 @@ public class PassportsResource {
     private RegistryFileService registryFileService;
 
     @Inject
-    private DppReads reads;
+    private DppPassportReader dppPassportReader;
 
     @GET
     @Operation(operationId = "listPassports", summary = "List passports", description = "Newest first.")
@@ -218,7 +218,7 @@ public class PassportsResource {
     public OwnPassportAnswer values(
             @Parameter(required = true, description = SUBJECT) @QueryParam("subject") @DefaultValue("")
                     String subject) {
-        OwnPassport passport = passportListService.find(subject, "").orElseThrow(RequestValidation::notFound);
+        EditablePassport passport = passportListService.find(subject, "").orElseThrow(RequestValidation::notFound);
         return new OwnPassportAnswer(
                 passport.own(),
                 passport.inherited(),
@@ -245,21 +245,21 @@ public class PassportsResource {
             content =
                     @Content(
                             mediaType = "application/json",
-                            schema = @Schema(type = SchemaType.OBJECT, description = DppReads.CONTENT)))
+                            schema = @Schema(type = SchemaType.OBJECT, description = DppPassportReader.CONTENT)))
     public Response document(
             @Parameter(required = true, description = SUBJECT) @QueryParam("subject") @DefaultValue("") String subject,
-            @Parameter(description = DppReads.FORMS) @QueryParam("representation") @Nullable String representation) {
-        return reads.answer(
+            @Parameter(description = DppPassportReader.FORMS) @QueryParam("representation") @Nullable String representation) {
+        return dppPassportReader.answer(
                 passportListService
                         .find(subject, "")
-                        .flatMap(OwnPassport::passport)
+                        .flatMap(EditablePassport::passport)
                         .orElseThrow(RequestValidation::notFound),
                 representation);
     }
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CATALOGUE)
+    @RequiredApiScope(ApiKeyScope.CATALOGUE)
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     @Operation(operationId = "writePassport", summary = "Write a passport's next version", description = """
             - An omitted field keeps its value, and an empty one is cleared. `GET /passports/fields` lists the \
@@ -296,7 +296,7 @@ public class PassportsResource {
         "application/ld+json",
         "application/json"
     })
-    @NeedsScope(ApiKeyScope.CATALOGUE)
+    @RequiredApiScope(ApiKeyScope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "importPassports", summary = "Import passports from CSV, XLSX or JSON", description = """
             A table has the columns gtin, lot, code and the fields' ids. JSON is one passport of EN 18223.
@@ -329,7 +329,7 @@ public class PassportsResource {
         return switch (imported.outcome()) {
             case SaveResult.NotStored not ->
                 ListResponse.refused(
-                        PassportFile.isDocument(file)
+                        PassportImportFile.isDocument(file)
                                 ? not.faults().stream()
                                         .map(fault -> fault.inLine(0))
                                         .toList()
@@ -346,7 +346,7 @@ public class PassportsResource {
     @POST
     @Path("registry-files")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(operationId = "makeRegistryFile", summary = "Make a file for the EU's registry")
     @APIResponseSchema(value = RegistryEntry[].class, responseCode = "200")
     public Response registryFile(RegistryFileRequest request) {
@@ -373,7 +373,7 @@ public class PassportsResource {
 
     private static Response answer(
             int versions, List<Long> submissions, List<LocalisableMessage> notes, Optional<String> job) {
-        Predicate<LocalisableMessage> unused = note -> note.key().equals(PassportFile.UNUSED);
+        Predicate<LocalisableMessage> unused = note -> note.key().equals(PassportImportFile.UNUSED);
         PassportsWritten body = new PassportsWritten(
                 versions,
                 submissions,

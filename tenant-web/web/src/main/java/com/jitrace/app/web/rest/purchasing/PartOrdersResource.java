@@ -10,7 +10,7 @@ import com.jitrace.app.supply.purchasing.PartOrder;
 import com.jitrace.app.supply.purchasing.PartOrderService;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -75,7 +75,7 @@ public class PartOrdersResource {
 
     @POST
     @Path("{id}/links")
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(
             operationId = "createPartOrderLink",
             summary = "Make the link with which a supplier sends its sheets",
@@ -109,7 +109,7 @@ public class PartOrdersResource {
     }
 
     @POST
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "placePartOrder", summary = "Order parts from a supplier")
     @APIResponseSchema(value = PlacedPartOrder.class, responseCode = "201")
     public Response place(PartOrderRequest request) {
@@ -125,7 +125,7 @@ public class PartOrdersResource {
 
     @POST
     @Path("{id}/cancellations")
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "cancelPartOrder", summary = "Cancel what is not delivered of an order")
     @APIResponse(responseCode = "204", description = "Cancelled")
     public Response cancel(@PathParam("id") String id) {
@@ -136,7 +136,7 @@ public class PartOrdersResource {
     @POST
     @Path("{id}/promises")
     @Allowed(Role.SUPPLIER)
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(
             operationId = "promisePartOrder",
             summary = "Promise the day of a delivery",

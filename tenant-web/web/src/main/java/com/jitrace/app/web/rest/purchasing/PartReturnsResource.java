@@ -10,7 +10,7 @@ import com.jitrace.app.web.rest.PlaceFields;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.SubmissionAccepted;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -66,7 +66,7 @@ public class PartReturnsResource {
 
     @POST
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "returnParts",
             summary = "Send parts back to their supplier",
@@ -98,7 +98,7 @@ public class PartReturnsResource {
 
     @POST
     @Path("{id}/receipts")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "receivePartReturn",
             summary = "Record that returned parts arrived",

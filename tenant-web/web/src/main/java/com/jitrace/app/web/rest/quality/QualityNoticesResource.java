@@ -78,7 +78,7 @@ public class QualityNoticesResource {
             @Schema(description = "The ids of the new holds")
             List<String> holds) {}
 
-    public record QualityNoticeRecallRequest(String reason, String remedy) implements RecallWords {}
+    public record QualityNoticeRecallRequest(String reason, String remedy) implements RecallTextFields {}
 
     public record QualityNoticeRecalls(
             QualityNotice.State state,

@@ -9,7 +9,7 @@ import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.supply.recall.RecallService;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.rest.quality.RecallWords.RecallTranslation;
+import com.jitrace.app.web.rest.quality.RecallTextFields.RecallTranslation;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Malformed;
 import com.jitrace.chain.entry.Ranges;
@@ -58,7 +58,7 @@ public class RecallsResource {
             String reason,
             String remedy,
             Optional<List<RecallTranslation>> translations)
-            implements RecallGoodsFields, RecallWords {}
+            implements RecallGoodsFields, RecallTextFields {}
 
     public record ContentsRecallRequest(
             @Schema(description = "An item, a lot or a batch")
@@ -67,7 +67,7 @@ public class RecallsResource {
             String reason,
             String remedy,
             Optional<List<RecallTranslation>> translations)
-            implements RecallWords {}
+            implements RecallTextFields {}
 
     @Schema(description = "The items that a recall covers, by their present state")
     public record RecallEffect(

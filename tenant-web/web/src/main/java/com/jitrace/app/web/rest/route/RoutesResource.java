@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.route;
 
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.RouteControlService;
 import com.jitrace.app.exchange.route.RouteField;
 import com.jitrace.app.exchange.route.RouteForm;
@@ -13,7 +13,7 @@ import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -91,7 +91,7 @@ public class RoutesResource {
 
     @GET
     @Path("kinds")
-    @NeedsScope(ApiKeyScope.EXCHANGE)
+    @RequiredApiScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "listRouteKinds", summary = "List the connectors with their places and settings")
     public List<RouteKindAnswer> kinds() {
         return routeControlService.kinds().stream()
@@ -104,7 +104,7 @@ public class RoutesResource {
     }
 
     @GET
-    @NeedsScope(ApiKeyScope.EXCHANGE)
+    @RequiredApiScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "listRoutes", summary = "List routes")
     public List<RouteAnswer> all() {
         return routeControlService.all().stream().map(this::answer).toList();
@@ -147,7 +147,7 @@ public class RoutesResource {
 
     @GET
     @Path("{id}")
-    @NeedsScope(ApiKeyScope.EXCHANGE)
+    @RequiredApiScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "getRoute", summary = "Read a route")
     public RouteAnswer one(@PathParam("id") String id) {
         return routeControlService.find(id).map(this::answer).orElseThrow(RequestValidation::notFound);
@@ -155,7 +155,7 @@ public class RoutesResource {
 
     @DELETE
     @Path("{id}")
-    @NeedsScope(ApiKeyScope.EXCHANGE)
+    @RequiredApiScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "deleteRoute", summary = "Delete a route with its receipts and orders")
     public void delete(@PathParam("id") String id) {
         found(routeControlService.delete(id));
@@ -163,7 +163,7 @@ public class RoutesResource {
 
     @POST
     @Path("{id}/runs")
-    @NeedsScope(ApiKeyScope.EXCHANGE)
+    @RequiredApiScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "runRoute", summary = "Run a route now, and end its pause")
     public void run(@PathParam("id") String id) {
         found(routeControlService.runNow(id));
@@ -171,7 +171,7 @@ public class RoutesResource {
 
     @POST
     @Path("{id}/pauses")
-    @NeedsScope(ApiKeyScope.EXCHANGE)
+    @RequiredApiScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "pauseRoute", summary = "Pause a route")
     public void pause(@PathParam("id") String id) {
         found(routeControlService.pause(id));
@@ -179,7 +179,7 @@ public class RoutesResource {
 
     @GET
     @Path("{id}/receipts")
-    @NeedsScope(ApiKeyScope.EXCHANGE)
+    @RequiredApiScope(ApiKeyScope.EXCHANGE)
     @Operation(
             operationId = "listRouteReceipts",
             summary = "List a route's receipts, the newest first",
@@ -210,7 +210,7 @@ public class RoutesResource {
 
     @POST
     @Path("receipts/{id}/retries")
-    @NeedsScope(ApiKeyScope.EXCHANGE)
+    @RequiredApiScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "retryRouteDocument", summary = "Try a failed or skipped delivery or order again")
     public void retry(@PathParam("id") String id) {
         found(routeControlService.retry(id));
@@ -222,8 +222,8 @@ public class RoutesResource {
         }
     }
 
-    private RouteAnswer answer(Route route) {
-        Route.RunState state = route.state();
+    private RouteAnswer answer(IntegrationRoute route) {
+        IntegrationRoute.RunState state = route.state();
         return new RouteAnswer(
                 route.id(),
                 route.name(),

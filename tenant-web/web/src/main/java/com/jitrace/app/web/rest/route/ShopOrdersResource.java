@@ -11,7 +11,7 @@ import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.SubmissionAccepted;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -77,7 +77,7 @@ public class ShopOrdersResource {
     private OrderPackingService orderPackingService;
 
     @GET
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "listShopOrders", summary = "List the orders that wait for their scan, the oldest first")
     @APIResponseSchema(value = ShopOrderAnswer[].class, responseCode = "200")
     public Response open(
@@ -96,7 +96,7 @@ public class ShopOrdersResource {
 
     @GET
     @Path("{id}")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "getShopOrder", summary = "Read a shop's order")
     public ShopOrderAnswer one(@PathParam("id") String id) {
         return orderPackingService.find(id).map(ShopOrderAnswer::of).orElseThrow(RequestValidation::notFound);
@@ -105,7 +105,7 @@ public class ShopOrdersResource {
     @POST
     @Path("{id}/scans")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "packShopOrder", summary = "Sell the scanned items of an order")
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response pack(@PathParam("id") String id, ShopOrderScan scan) {
@@ -130,7 +130,7 @@ public class ShopOrdersResource {
 
     @DELETE
     @Path("{id}")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "dismissShopOrder", summary = "Take an open order off the list without a sale")
     public void dismiss(@PathParam("id") String id) {
         if (!orderPackingService.dismiss(id)) {

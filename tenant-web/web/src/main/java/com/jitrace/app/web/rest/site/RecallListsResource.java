@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.recalllist.RecallListService;
 import com.jitrace.app.web.rest.RequestValidation;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
@@ -39,7 +39,7 @@ public class RecallListsResource {
     private RecallListService recallListService;
 
     @GET
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "listRecallLists", summary = "Get each brand's signed recall list")
     public List<RecallListAnswer> all() {
         return recallListService.all().stream()
@@ -50,7 +50,7 @@ public class RecallListsResource {
     @GET
     @Path("{brand}/filter")
     @Produces("*/*")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "getRecallFilter",
             summary = "Get the filter of a recall list",

@@ -16,7 +16,7 @@ import com.jitrace.app.web.rest.ListResponse;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.BodyLimit;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -126,7 +126,7 @@ public class SitesResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.PARTNERS)
+    @RequiredApiScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "writeSite", summary = "Add or change a site")
     @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response write(SiteRequest site) {
@@ -145,7 +145,7 @@ public class SitesResource {
     @POST
     @Path("imports")
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
-    @NeedsScope(ApiKeyScope.PARTNERS)
+    @RequiredApiScope(ApiKeyScope.PARTNERS)
     @BodyLimit(mebibytes = 10)
     @Operation(
             operationId = "importSites",
@@ -159,7 +159,7 @@ public class SitesResource {
 
     @DELETE
     @Path("{id}")
-    @NeedsScope(ApiKeyScope.PARTNERS)
+    @RequiredApiScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "closeSite", summary = "Close a site")
     public void close(@PathParam("id") String id) {
         if (!siteService.close(id)) {

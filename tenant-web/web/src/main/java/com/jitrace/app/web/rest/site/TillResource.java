@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.SubmissionAccepted;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -41,7 +41,7 @@ public class TillResource {
 
     @POST
     @Path("sales")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "sellAtShop", summary = "Sell at the caller's shop")
     @RequestBody(content = @Content(example = """
             {"codes": ["7F3KQXSJM1BPHGQSPCDN"]}
@@ -62,7 +62,7 @@ public class TillResource {
 
     @POST
     @Path("returns")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "returnAtShop", summary = "Take a sale back at the caller's shop")
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response takeBack(TillRequest request, @BeanParam ResponseLanguage language) {

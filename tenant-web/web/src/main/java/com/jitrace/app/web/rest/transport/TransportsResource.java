@@ -17,7 +17,7 @@ import com.jitrace.app.web.rest.ListResponse;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.ResponseLanguage;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -194,7 +194,7 @@ public class TransportsResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "openTransport", summary = "Put shipments into a transport", description = """
             Each pair of sender and receiver gets one.
 
@@ -237,7 +237,7 @@ public class TransportsResource {
     @POST
     @Path("{id}")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "changeTransport", summary = "Change forwarder or tracking number")
     @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response change(@PathParam("id") String id, ForwardingRequest request) {
@@ -249,7 +249,7 @@ public class TransportsResource {
 
     @POST
     @Path("{id}/endings")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "endTransport", summary = "End a transport without a receipt")
     public void end(@PathParam("id") String id) {
         if (!transportService.end(id)) {
@@ -259,7 +259,7 @@ public class TransportsResource {
 
     @POST
     @Path("{id}/links")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "createDriverLink",
             summary = "Make the driver's link",
@@ -286,7 +286,7 @@ public class TransportsResource {
     @POST
     @Path("{id}/waypoints")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.CAPTURE)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "addWaypoints", summary = "Add positions", description = """
             Good points are stored even if others are refused.
 

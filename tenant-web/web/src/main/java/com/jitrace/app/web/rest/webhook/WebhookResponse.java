@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.webhook;
 
-import com.jitrace.app.exchange.webhook.ChatFormat;
+import com.jitrace.app.exchange.webhook.ChatServiceKind;
 import com.jitrace.app.exchange.webhook.ChatSettings;
 import com.jitrace.app.exchange.webhook.Webhook;
 import com.jitrace.app.exchange.webhook.WebhookLogService;
@@ -32,7 +32,7 @@ public record WebhookResponse(
         long failingSince,
         long pending,
         @Schema(description = "Messages that were given up") long failed,
-        @Schema(description = "Of a chat") Optional<ChatFormat> format,
+        @Schema(description = "Of a chat") Optional<ChatServiceKind> format,
         Optional<List<NotificationTopic>> topics,
         Optional<String> language) {
     static WebhookResponse of(WebhookLogService.Listed listed) {

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.webhook;
 
-import com.jitrace.app.exchange.webhook.ChatForm;
-import com.jitrace.app.exchange.webhook.ChatFormat;
+import com.jitrace.app.exchange.webhook.ChatWebhookForm;
+import com.jitrace.app.exchange.webhook.ChatServiceKind;
 import com.jitrace.app.exchange.webhook.ChatSettings;
 import com.jitrace.app.exchange.webhook.WebhookForm;
 import com.jitrace.app.exchange.webhook.WebhookLogEntry;
@@ -18,7 +18,7 @@ import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -58,7 +58,7 @@ public class WebhooksResource {
             @Schema(
                     description =
                             "Makes it a group chat, which gets notifications instead of events; it cannot be changed")
-            Optional<ChatFormat> format,
+            Optional<ChatServiceKind> format,
 
             @Schema(description = "Of a chat; all if left out")
             Optional<List<NotificationTopic>> topics,
@@ -75,13 +75,13 @@ public class WebhooksResource {
             return new WebhookForm(label.orElse(""), url, types.orElse(List.of()));
         }
 
-        ChatForm chatForm(ChatFormat service) {
+        ChatWebhookForm chatForm(ChatServiceKind service) {
             if (!types.orElse(List.of()).isEmpty()) {
                 throw RequestValidation.wrongForm("types", "left out for a chat, which has topics");
             }
             Language chosen = Language.named(language.orElse("en"))
                     .orElseThrow(() -> RequestValidation.wrongForm("language", "en or zh-CN"));
-            return new ChatForm(
+            return new ChatWebhookForm(
                     label.orElse(""),
                     url,
                     signingSecret.orElse(""),
@@ -114,7 +114,7 @@ public class WebhooksResource {
     private WebhookResendService webhookResendService;
 
     @GET
-    @NeedsScope(ApiKeyScope.EXCHANGE)
+    @RequiredApiScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "listWebhooks", summary = "List webhooks")
     public List<WebhookResponse> all() {
         return webhookLogService.all().stream().map(WebhookResponse::of).toList();
@@ -122,7 +122,7 @@ public class WebhooksResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.EXCHANGE)
+    @RequiredApiScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "addWebhook", summary = "Add a webhook")
     @RequestBody(content = @Content(example = """
             {"url": "https://erp.example.com/hooks", "types": ["alert.raised", "despatch.*"]}
@@ -141,7 +141,7 @@ public class WebhooksResource {
 
     @GET
     @Path("{id}")
-    @NeedsScope(ApiKeyScope.EXCHANGE)
+    @RequiredApiScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "readWebhook", summary = "Read a webhook")
     public WebhookResponse one(@PathParam("id") String id) {
         return webhookLogService.find(id).map(WebhookResponse::of).orElseThrow(RequestValidation::notFound);
@@ -150,7 +150,7 @@ public class WebhooksResource {
     @POST
     @Path("{id}")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.EXCHANGE)
+    @RequiredApiScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "changeWebhook", summary = "Replace address, name and types")
     @APIResponseSchema(value = WebhookResponse.class, responseCode = "200")
     public Response change(@PathParam("id") String id, WebhookRequest request) {
@@ -164,7 +164,7 @@ public class WebhooksResource {
 
     @DELETE
     @Path("{id}")
-    @NeedsScope(ApiKeyScope.EXCHANGE)
+    @RequiredApiScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "deleteWebhook", summary = "Delete a webhook and its log")
     public void delete(@PathParam("id") String id) {
         requireFound(webhookService.delete(id));
@@ -172,7 +172,7 @@ public class WebhooksResource {
 
     @POST
     @Path("{id}/enablings")
-    @NeedsScope(ApiKeyScope.EXCHANGE)
+    @RequiredApiScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "enableWebhook", summary = "Switch a webhook on")
     public void enable(@PathParam("id") String id) {
         requireFound(webhookService.switchOn(id));
@@ -180,7 +180,7 @@ public class WebhooksResource {
 
     @POST
     @Path("{id}/disablings")
-    @NeedsScope(ApiKeyScope.EXCHANGE)
+    @RequiredApiScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "disableWebhook", summary = "Switch a webhook off")
     public void disable(@PathParam("id") String id) {
         requireFound(webhookService.switchOff(id));
@@ -188,7 +188,7 @@ public class WebhooksResource {
 
     @POST
     @Path("{id}/secrets")
-    @NeedsScope(ApiKeyScope.EXCHANGE)
+    @RequiredApiScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "rotateWebhookSecret", summary = "Make a new secret")
     @APIResponseSchema(value = WebhookSecret.class, responseCode = "201")
     public Response rotate(@PathParam("id") String id) {
@@ -203,7 +203,7 @@ public class WebhooksResource {
 
     @POST
     @Path("{id}/tests")
-    @NeedsScope(ApiKeyScope.EXCHANGE)
+    @RequiredApiScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "testWebhook", summary = "Send a test and wait for the answer")
     public WebhookDelivery.DeliveryAttempt test(@PathParam("id") String id) {
         return webhookResendService
@@ -214,7 +214,7 @@ public class WebhooksResource {
 
     @GET
     @Path("{id}/deliveries")
-    @NeedsScope(ApiKeyScope.EXCHANGE)
+    @RequiredApiScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "listWebhookDeliveries", summary = "List messages and attempts")
     @APIResponseSchema(value = WebhookDelivery[].class, responseCode = "200")
     public Response log(
@@ -240,7 +240,7 @@ public class WebhooksResource {
     @POST
     @Path("{id}/replays")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.EXCHANGE)
+    @RequiredApiScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "replayWebhook", summary = "Send messages again")
     public ReplayAnswer replay(@PathParam("id") String id, ReplayRequest request) {
         return queue(id, request).map(ReplayAnswer::new).orElseThrow(RequestValidation::notFound);

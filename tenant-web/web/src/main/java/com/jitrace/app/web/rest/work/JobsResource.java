@@ -10,7 +10,7 @@ import com.jitrace.app.web.rest.FileDownloads;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestExceptionMapper;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
@@ -94,7 +94,7 @@ public class JobsResource {
     @POST
     @Path("{id}/cancellations")
     @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
-    @NeedsScope(ApiKeyScope.CODES)
+    @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(
             operationId = "cancelJob",
             summary = "Cancel a job",

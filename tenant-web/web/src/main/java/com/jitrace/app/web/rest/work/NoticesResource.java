@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.notification.Notifications;
-import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -81,7 +81,7 @@ public class NoticesResource {
     @POST
     @Path("seen")
     @Consumes("application/json")
-    @NeedsScope(ApiKeyScope.READ)
+    @RequiredApiScope(ApiKeyScope.READ)
     @Operation(
             operationId = "markNotificationsSeen",
             summary = "Mark notifications as seen",

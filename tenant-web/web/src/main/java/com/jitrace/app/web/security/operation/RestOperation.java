@@ -51,8 +51,8 @@ public record RestOperation(Method method) {
     }
 
     public ApiKeyScope scope() {
-        return annotation(NeedsScope.class)
-                .map(NeedsScope::value)
+        return annotation(RequiredApiScope.class)
+                .map(RequiredApiScope::value)
                 .orElse(verb().equals(HttpMethod.GET) ? ApiKeyScope.READ : ApiKeyScope.ALL);
     }
 

@@ -29,7 +29,7 @@ public class AccountIdentityStore implements IdentityStore {
 
     @Override
     public CredentialValidationResult validate(Credential credential) {
-        if (credential instanceof ProvenPerson proven) {
+        if (credential instanceof PasswordlessCredential proven) {
             return valid(new SignedInPrincipal(proven.who()));
         }
         if (credential instanceof UsernamePasswordCredential typed) {

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.governance.Proposal;
+import com.jitrace.app.governance.GovernanceProposal;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.Act;
@@ -18,7 +18,7 @@ class SubjectWordsTest {
         Stream<String> acts =
                 Arrays.stream(Act.values()).filter(act -> act != Act.CLAIM).map(Act::written);
         Stream<String> proposals =
-                Arrays.stream(Proposal.Kind.values()).map(kind -> kind.name().toLowerCase(Locale.ROOT));
+                Arrays.stream(GovernanceProposal.Kind.values()).map(kind -> kind.name().toLowerCase(Locale.ROOT));
         Stream<String> others = Stream.of("product", "issue", "revoke", "recall", "lift", "evidence", "ownership");
         assertThat(Stream.of(acts, proposals, others).flatMap(all -> all)).allSatisfy(subject -> {
             for (Language language : Language.CONSOLE) {

@@ -6,7 +6,7 @@ import com.jitrace.app.table.SpreadsheetOutputFormat;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.testing.ApiClient;
 import jakarta.el.BeanNameELResolver;
 import jakarta.el.BeanNameResolver;
@@ -53,13 +53,13 @@ public final class TestListExport {
         // the pages read the settings of the web, which get their port when the site starts
         ApiClient.VISITOR.get("/started.txt");
         application.the(PageAddress.class).assume(URI.create("/console/home.xhtml"));
-        application.the(Shell.class).assume(language);
+        application.the(ConsolePageContext.class).assume(language);
         try {
             Element page = Jsoup.parse(Files.readString(PAGES.resolve(facelet)), "", Parser.xmlParser());
             ListReader reader = FaceletListReader.reader(
                     page.select("j|list#" + id).getFirst(),
                     new BeanNameELResolver(new NamedBeans(application.the(BeanManager.class))),
-                    application.the(Shell.class));
+                    application.the(ConsolePageContext.class));
             ListQuery query = new ListUrlState(application.the(PageAddress.class), "").query();
             ByteArrayOutputStream file = new ByteArrayOutputStream();
             reader.export(

@@ -15,7 +15,7 @@ import com.jitrace.app.consumer.report.ReportedVerdict;
 import com.jitrace.app.consumer.verification.ShopQueries;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
-import com.jitrace.app.insight.numbers.StockFigures;
+import com.jitrace.app.insight.numbers.StockCounts;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.testing.TestApplication;
@@ -59,8 +59,8 @@ class SilentPartnersIT {
 
         assertThat(only("LATE_SHIPMENT").getInt("items")).isEqualTo(10);
         assertThat(numbers())
-                .containsEntry("ES", new StockFigures(30, 0, 0, 0, 0))
-                .containsEntry("FR-CVL", new StockFigures(0, 10, 10, 0, 0));
+                .containsEntry("ES", new StockCounts(30, 0, 0, 0, 0))
+                .containsEntry("FR-CVL", new StockCounts(0, 10, 10, 0, 0));
 
         TestBrand.shared()
                 .admin
@@ -71,7 +71,7 @@ class SilentPartnersIT {
                 .expect(200);
         assertThat(only("LATE_SHIPMENT").getInt("items")).isEqualTo(6);
         assertThat(items(only("LATE_SHIPMENT"))).hasSize(1);
-        assertThat(numbers()).containsEntry("DE", new StockFigures(4, 0, 0, 0, 0));
+        assertThat(numbers()).containsEntry("DE", new StockCounts(4, 0, 0, 0, 0));
 
         Body silent = Body.of("partner", shop.party).and("silent", true);
         TestBrand.shared().admin.post("arrivals/silent-partners", silent).expect(404);
@@ -306,7 +306,7 @@ class SilentPartnersIT {
                         .first())
                 .extracting(Site::name)
                 .containsExactly("Marais", "Web");
-        assertThat(numbers()).isEqualTo(Map.of("FR", new StockFigures(2, 0, 0, 0, 1)));
+        assertThat(numbers()).isEqualTo(Map.of("FR", new StockCounts(2, 0, 0, 0, 1)));
     }
 
     private static String admit(Body names, String place) {
@@ -334,7 +334,7 @@ class SilentPartnersIT {
         return Body.of("mark", mark).and("by", by).and("goods", List.of(goods));
     }
 
-    private Map<String, StockFigures> numbers() {
+    private Map<String, StockCounts> numbers() {
         return BRAND.organisation.as(
                 Role.BRAND_USER,
                 () -> APPLICATION

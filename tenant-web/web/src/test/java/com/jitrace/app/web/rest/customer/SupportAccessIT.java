@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
-import com.jitrace.app.web.security.SupportFilter;
+import com.jitrace.app.web.security.SupportAccessFilter;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.TestBrand;
@@ -22,7 +22,7 @@ class SupportAccessIT {
     private static final ApiClient SUPPORT = at(BRAND, OPERATOR);
 
     private static ApiClient at(TestBrand brand, ApiClient caller) {
-        return caller.with(SupportFilter.HEADER, brand.organisation.id().value());
+        return caller.with(SupportAccessFilter.HEADER, brand.organisation.id().value());
     }
 
     private static void grant(ApiClient admin) {

@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.route;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.exchange.route.DocumentResult;
-import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RouteRepository;
 import com.jitrace.app.exchange.route.intake.DocumentIntake;
@@ -260,7 +260,7 @@ class EveryDoorIT {
                 "sap-idoc",
                 "HOOK",
                 Body.of("hook-secret", TestRoute.SECRET).in("DE-HH"))) {
-            Route route = APPLICATION
+            IntegrationRoute route = APPLICATION
                     .the(Databases.class)
                     .inTransaction(
                             BRAND.organisation.id(),

@@ -1,8 +1,0 @@
-package com.jitrace.app.consumer.message;
-
-/**
- * A message of a brand to the owners who chose to get its news.
- *
- * @param recipients the phones and mail addresses for which it was queued
- */
-public record BrandNews(String id, String title, String text, int recipients, long sentAt) {}

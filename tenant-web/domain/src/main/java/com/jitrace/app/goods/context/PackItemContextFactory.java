@@ -1,0 +1,395 @@
+package com.jitrace.app.goods.context;
+
+import com.jitrace.app.extension.BrandPacks;
+import com.jitrace.app.extension.EnabledPack;
+import com.jitrace.app.extension.EnabledPackCache;
+import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.extension.PackItemView;
+import com.jitrace.app.extension.PassportValues;
+import com.jitrace.app.geo.TimeZones;
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.lot.LotDates;
+import com.jitrace.app.goods.lot.ProductionLot;
+import com.jitrace.app.organisation.partner.PartnerLookup;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
+import com.jitrace.app.sync.document.CommitmentOpeningRepository;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemOwnership;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.JourneyGrouper;
+import com.jitrace.app.sync.readmodel.JourneyGrouper.SharedJourney;
+import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.app.text.BrandTranslations;
+import com.jitrace.spi.Circumstances;
+import com.jitrace.spi.ItemContext;
+import com.jitrace.spi.packfile.Fact;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Makes the contexts of items for a brand's enabled packs, in a session of its database. Items that no such pack concerns are left out, at no cost. */
+@ApplicationScoped
+public class PackItemContextFactory {
+    private final EnabledPackCache enabledPackCache;
+    private final ContextFactCache contextFactCache;
+    private final PartnerLookup partnerLookup;
+    private final List<PassportValues> passports;
+    private final PartnershipRepository partnershipRepository;
+    private final CommitmentOpeningRepository commitmentOpeningRepository;
+    private final JourneyGrouper journeyGrouper;
+    private final UnitRepository unitRepository;
+
+    @Inject
+    PackItemContextFactory(
+            EnabledPackCache enabledPackCache,
+            ContextFactCache contextFactCache,
+            PartnerLookup partnerLookup,
+            @Any Instance<PassportValues> passports,
+            PartnershipRepository partnershipRepository,
+            CommitmentOpeningRepository commitmentOpeningRepository,
+            JourneyGrouper journeyGrouper,
+            UnitRepository unitRepository) {
+        this.enabledPackCache = enabledPackCache;
+        this.contextFactCache = contextFactCache;
+        this.partnerLookup = partnerLookup;
+        this.passports = passports.stream().toList();
+        this.partnershipRepository = partnershipRepository;
+        this.commitmentOpeningRepository = commitmentOpeningRepository;
+        this.journeyGrouper = journeyGrouper;
+        this.unitRepository = unitRepository;
+    }
+
+    public BrandPacks packs() {
+        return enabledPackCache.of();
+    }
+
+    /** The own rules that judge this step. */
+    public OwnRules ownRules(ItemEvent step) {
+        return enabledPackCache.ownAt(step.leafIndex());
+    }
+
+    /** The countries in a party's authorisations. */
+    public Set<String> markets(String party, Instant at) {
+        return party.isEmpty() ? Set.of() : contextFactCache.markets(party, at.toEpochMilli());
+    }
+
+    /** @param spans ascending and disjoint */
+    public List<SimilarItemGroup> of(PackContextPurpose query, String ref, List<ItemStateRun.Span> spans) {
+        return batch(
+                        query,
+                        ref,
+                        new ItemStateRun.Span(
+                                spans.getFirst().first(), spans.getLast().last()))
+                .map(batch -> batch.groups(journeyGrouper.of(ref, spans, batch.cuts())))
+                .orElse(List.of());
+    }
+
+    /** The items of a step as they were right after it, with their present lot and recalls; without those for which it was corrected. */
+    public List<SimilarItemGroup> after(PackContextPurpose query, ItemEvent step) {
+        return batch(query, step.ref(), new ItemStateRun.Span(step.first(), step.last()))
+                .map(batch -> batch.groups(leftBy(step, journeyGrouper.upTo(step, batch.cuts()))))
+                .orElse(List.of());
+    }
+
+    /** The same for many steps. Those of single items, such as a till's sales, share their queries. */
+    public Map<ItemEvent.Id, List<SimilarItemGroup>> after(
+            Function<ItemEvent, PackContextPurpose> queries, List<ItemEvent> steps) {
+        Map<ItemEvent.Id, List<SimilarItemGroup>> groups = new HashMap<>();
+        Map<ItemEvent.Id, OfBatch> batches = new HashMap<>();
+        Map<String, List<ItemEvent>> single = new HashMap<>();
+        for (ItemEvent step : steps) {
+            if (step.first() < step.last()) {
+                groups.put(step.id(), after(queries.apply(step), step));
+            } else {
+                batch(queries.apply(step), step.ref(), new ItemStateRun.Span(step.first(), step.last()))
+                        .ifPresent(batch -> {
+                            batches.put(step.id(), batch);
+                            single.computeIfAbsent(step.ref(), ref -> new ArrayList<>())
+                                    .add(step);
+                        });
+            }
+        }
+        for (List<ItemEvent> some : single.values()) {
+            Map<ItemEvent.Id, List<SharedJourney>> journeys = journeyGrouper.upTo(some, Set.of());
+            PackHistoryBuilder past = pastSteps(
+                    queries.apply(some.getFirst()), journeys.values().stream().flatMap(List::stream));
+            some.forEach(step -> groups.put(
+                    step.id(),
+                    Objects.requireNonNull(batches.get(step.id()))
+                            .groups(leftBy(step, journeys.getOrDefault(step.id(), List.of())), past)));
+        }
+        return groups;
+    }
+
+    private static List<SharedJourney> leftBy(ItemEvent step, List<SharedJourney> journeys) {
+        return journeys.stream()
+                .map(journey -> new SharedJourney(
+                        new ItemStateRun(
+                                journey.run().first(),
+                                journey.run().last(),
+                                step.prior()
+                                        .withStatus(statusAfter(step))
+                                        .withLot(journey.run().state().lot())),
+                        journey.events()))
+                .toList();
+    }
+
+    private PackHistoryBuilder pastSteps(PackContextPurpose query, Stream<SharedJourney> journeys) {
+        return new PackHistoryBuilder(
+                partnershipRepository,
+                commitmentOpeningRepository,
+                query,
+                journeys.flatMap(journey -> journey.events().stream())
+                        .distinct()
+                        .toList(),
+                partnerLookup);
+    }
+
+    /** A product without any item. */
+    public List<PackItemView> ofProduct(String productId, String gtin, ProductData sheet, Instant now) {
+        return enabledPackCache.of().enabledFor(sheet.attributes()).stream()
+                .map(enabled -> new PackItemView(
+                        enabled,
+                        new ItemContext(
+                                product(enabled, gtin, sheet),
+                                Optional.empty(),
+                                ItemContext.Status.ISSUED,
+                                Set.of(),
+                                List.of(),
+                                passport(enabled, productId, Optional.empty()),
+                                enabled.settings(),
+                                now,
+                                TimeZones.day(now.toEpochMilli(), ""))))
+                .toList();
+    }
+
+    /** All attributes of a product's lot, by {@code pack.attribute}. */
+    public Map<String, String> lotValues(String productId, String label) {
+        return contextFactCache
+                .lot(productId, label)
+                .map(ProductionLot::attributes)
+                .orElse(Map.of());
+    }
+
+    /** @param stored as the read model has it */
+    public static ItemContext.Status status(String stored) {
+        return stored.isEmpty()
+                ? ItemContext.Status.ISSUED
+                : ItemContext.Status.valueOf(stored.toUpperCase(Locale.ROOT));
+    }
+
+    private static String statusAfter(ItemEvent step) {
+        return switch (PackHistoryBuilder.name(step)) {
+            case "release", "commission", "return", "take-out", "void" -> ItemState.RELEASED;
+            case "build-in" -> ItemState.CONSUMED;
+            case "sell", "claim" -> ItemState.SOLD;
+            case "cancel" -> ItemState.CANCELLED;
+            case "destroy" -> ItemState.DESTROYED;
+            default -> step.prior().status();
+        };
+    }
+
+    private static ItemContext.Product product(EnabledPack enabled, String gtin, ProductData sheet) {
+        return new ItemContext.Product(
+                gtin, sheet.name(), enabled.pack().productFields().values(sheet.attributes()));
+    }
+
+    private Map<String, String> passport(EnabledPack enabled, String productId, Optional<String> lot) {
+        Map<String, String> values = new HashMap<>();
+        passports.forEach(source -> values.putAll(source.common(enabled.pack().id(), productId, lot)));
+        return values;
+    }
+
+    private Optional<OfBatch> batch(PackContextPurpose query, String ref, ItemStateRun.Span all) {
+        BrandPacks brand = enabledPackCache.of();
+        return brand.enabled().isEmpty() && query.own().isEmpty()
+                ? Optional.empty()
+                : contextFactCache
+                        .product(ref)
+                        .map(product -> new OfBatch(query, ref, all, product, concerned(query, brand, product)))
+                        .filter(batch -> !batch.enabled.isEmpty());
+    }
+
+    /** For rules a pack's passport also marks a product as one of its industry, so that empty product fields switch no stop off. */
+    private List<EnabledPack> concerned(
+            PackContextPurpose query, BrandPacks brand, ContextFactCache.Described product) {
+        return Stream.concat(brand.enabled().stream(), query.own().map(OwnRules::enabled).stream())
+                .filter(one -> one.pack().concerns(product.sheet().attributes())
+                        || (query.purpose() == PackContextPurpose.Purpose.RULES
+                                && !passport(one, product.product().id(), Optional.empty())
+                                        .isEmpty()))
+                .toList();
+    }
+
+    private final class OfBatch {
+
+        private final PackContextPurpose query;
+        private final String ref;
+        private final ContextFactCache.Described described;
+        private final List<EnabledPack> enabled;
+        private final AttachedFileFacts.OfItems files;
+        private final Map<String, Map<Integer, Map<String, String>>> ownPassports = new HashMap<>();
+
+        OfBatch(
+                PackContextPurpose query,
+                String ref,
+                ItemStateRun.Span all,
+                ContextFactCache.Described described,
+                List<EnabledPack> enabled) {
+
+            this.query = query;
+            this.ref = ref;
+            this.described = described;
+            this.enabled = enabled;
+            this.files = query.own()
+                    .map(own -> contextFactCache.files(own, ref, all))
+                    .orElse(AttachedFileFacts.NONE);
+            for (EnabledPack one : enabled) {
+                passports.forEach(source -> ownPassports.put(
+                        one.pack().id(), source.individual(one.pack().id(), ref, all.first(), all.last())));
+            }
+        }
+
+        /** Where items with the same journey differ. */
+        Set<Integer> cuts() {
+            return Stream.of(
+                            files.cuts().stream(),
+                            ownPassports.values().stream()
+                                    .flatMap(items -> items.keySet().stream())
+                                    .flatMap(index -> Stream.of(index, index + 1)),
+                            contextFactCache.recalls().stream()
+                                    .map(RecallFlag::target)
+                                    .filter(target -> target.scope().equals("items")
+                                            && target.target().equals(ref))
+                                    .flatMap(target -> Stream.of(target.first(), target.last() + 1)))
+                    .flatMap(indices -> indices)
+                    .collect(Collectors.toSet());
+        }
+
+        List<SimilarItemGroup> groups(List<SharedJourney> journeys) {
+            return groups(journeys, pastSteps(query, journeys.stream()));
+        }
+
+        List<SimilarItemGroup> groups(List<SharedJourney> journeys, PackHistoryBuilder steps) {
+            List<SimilarItemGroup> groups = new ArrayList<>();
+            for (SharedJourney journey : journeys) {
+                List<PackItemView> items = enabled.stream()
+                        .map(pack -> new PackItemView(
+                                pack,
+                                context(pack, journey, steps),
+                                circumstances(pack, journey.run()),
+                                BrandTranslations.EMPTY))
+                        .toList();
+                ItemStateRun run = journey.run();
+                if (!groups.isEmpty()
+                        && groups.getLast().run().last() + 1 == run.first()
+                        && groups.getLast().run().state().equals(run.state())
+                        && groups.getLast().packs().equals(items)) {
+                    run = new ItemStateRun(groups.removeLast().run().first(), run.last(), run.state());
+                }
+                groups.add(new SimilarItemGroup(ref, run, items));
+            }
+            return groups;
+        }
+
+        /** Only the brand's own rules declare kinds of files. */
+        private Circumstances circumstances(EnabledPack pack, ItemStateRun run) {
+            return pack.own().filter(own -> own.uses(Fact.Scope.FILE)).isEmpty()
+                    ? Circumstances.NONE
+                    : new Circumstances(
+                            Circumstances.Checkpoint.NONE,
+                            Set.of(),
+                            files.kinds(
+                                    run.first(),
+                                    storedLot(run.state())
+                                            .map(ProductionLot::id)
+                                            .orElse("")));
+        }
+
+        private Optional<ProductionLot> storedLot(ItemState state) {
+            return query.releaseLot().isEmpty()
+                    ? contextFactCache.lot(state.lot())
+                    : contextFactCache.lot(described.product().id(), query.releaseLot());
+        }
+
+        private ItemContext context(EnabledPack pack, SharedJourney journey, PackHistoryBuilder steps) {
+            Product product = described.product();
+            ItemState state = journey.run().state();
+            Optional<ProductionLot> lot = storedLot(state);
+            Map<String, String> passport = passport(pack, product.id(), lot.map(ProductionLot::id));
+            passport.putAll(ownPassports
+                    .getOrDefault(pack.pack().id(), Map.of())
+                    .getOrDefault(journey.run().first(), Map.of()));
+            String region = Stream.of(query.region(), state.region(), state.place())
+                    .filter(one -> !one.isEmpty())
+                    .findFirst()
+                    .orElse("");
+            return new ItemContext(
+                    product(
+                            pack,
+                            product.gtin(),
+                            query.purpose() == PackContextPurpose.Purpose.CONSUMER
+                                    ? contextFactCache.asReleased(described, journey.events())
+                                    : described.sheet()),
+                    lot(pack, lot),
+                    status(state.status()),
+                    flags(journey),
+                    steps.of(pack.pack(), journey.events()),
+                    passport,
+                    pack.settings(),
+                    query.now(),
+                    TimeZones.day(query.now().toEpochMilli(), region));
+        }
+
+        /** A release can name a lot that is not stored yet. */
+        private Optional<ItemContext.Lot> lot(EnabledPack pack, Optional<ProductionLot> stored) {
+            LotDates days = stored.map(ProductionLot::days).orElse(LotDates.NONE);
+            return Optional.of(stored.map(ProductionLot::label).orElse(query.releaseLot()))
+                    .filter(label -> !label.isEmpty())
+                    .map(label -> new ItemContext.Lot(
+                            label,
+                            days.made(),
+                            days.expires(),
+                            days.bestBefore(),
+                            pack.pack()
+                                    .lotFields()
+                                    .values(stored.map(ProductionLot::attributes)
+                                            .orElse(Map.of()))));
+        }
+
+        private Set<ItemContext.Flag> flags(SharedJourney journey) {
+            Set<ItemContext.Flag> flags = EnumSet.noneOf(ItemContext.Flag.class);
+            Optional<ItemOwnership> owner = ItemOwnership.of(journey.events());
+            owner.ifPresent(known -> flags.add(ItemContext.Flag.OWNED));
+            owner.filter(ItemOwnership::stolen).ifPresent(known -> flags.add(ItemContext.Flag.STOLEN));
+            if (contextFactCache.recalls().stream().anyMatch(recall -> concerns(recall, journey.run()))) {
+                flags.add(ItemContext.Flag.RECALLED);
+            }
+            return flags;
+        }
+
+        private boolean concerns(RecallFlag recall, ItemStateRun run) {
+            return recall.target().scope().equals("unit")
+                    ? unitRepository.around(run.state().unit()).stream()
+                            .anyMatch(unit -> unit.id().equals(recall.target().target()))
+                    : recall.concerns(described.product().id(), ref, run);
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package com.jitrace.app.goods.lot;
+
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.outbox.PreSubmitDelivery;
+import com.jitrace.app.sync.readmodel.PartQueries;
+import com.jitrace.chain.entry.Lot;
+import com.jitrace.chain.entry.Release;
+import com.jitrace.chain.entry.Statement;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Opens the lots that a contract manufacturer names. Only the brand can put a lot on the chain, so the release waits until it has. */
+@ApplicationScoped
+public class ContractLotOpener implements PreSubmitDelivery {
+    private static final int PENDING_ROWS_MAX = 5_000;
+
+    private final UnitOfWork unitOfWork;
+    private final OrganisationDirectory organisationDirectory;
+    private final LotRepository lotRepository;
+    private final Outbox outbox;
+    private final PartQueries partQueries;
+
+    @Inject
+    ContractLotOpener(
+            UnitOfWork unitOfWork,
+            OrganisationDirectory organisationDirectory,
+            LotRepository lotRepository,
+            Outbox outbox,
+            PartQueries partQueries) {
+        this.unitOfWork = unitOfWork;
+        this.organisationDirectory = organisationDirectory;
+        this.lotRepository = lotRepository;
+        this.outbox = outbox;
+        this.partQueries = partQueries;
+    }
+
+    /** Returns the lot's id; repeatable. The caller has checked that the user may release this product. Call it outside transactions. */
+    public String open(OrganisationId brand, String product, String label, LotDates days) {
+        String party = organisationDirectory.brandParty(brand);
+        return unitOfWork.inDatabaseOf(brand, () -> {
+            LotRepository.Named lot = lotRepository.named(product, label);
+            lotRepository.addDays(lot.id(), days);
+            lot.opening().ifPresent(opening -> outbox.add(brand, party, "lot", unitOfWork.user(), List.of(opening)));
+            return lot.id();
+        });
+    }
+
+    @Override
+    public boolean concerns(Statement statement) {
+        return statement instanceof Release release
+                && release.lot().isPresent()
+                && release.details().auth().isPresent();
+    }
+
+    @Override
+    public void deliver(OrganisationId from, OrganisationId tenant, List<Statement> statements) {
+        Set<String> named = statements.stream()
+                .filter(this::concerns)
+                .flatMap(release -> ((Release) release).lot().stream())
+                .collect(Collectors.toSet());
+        if (!named.isEmpty() && unitOfWork.inDatabaseOf(tenant, () -> isAnyPending(named))) {
+            throw new PreSubmitDelivery.TooEarly();
+        }
+    }
+
+    private boolean isAnyPending(Set<String> named) {
+        return named.stream().anyMatch(id -> partQueries.lot(id).isEmpty())
+                && outbox.allOnTheirWay(List.of(), PENDING_ROWS_MAX)
+                        .map(rows -> rows.stream()
+                                .flatMap(row -> row.statements().stream())
+                                .anyMatch(one -> one instanceof Lot lot && named.contains(lot.lot())))
+                        .orElse(true);
+    }
+}

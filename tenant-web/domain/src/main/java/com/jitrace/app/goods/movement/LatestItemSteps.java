@@ -1,0 +1,57 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.expected.ItemListJoiner;
+import com.jitrace.app.goods.expected.ItemValueMap;
+import com.jitrace.app.goods.movement.step.EventTime;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.EntryName;
+import com.jitrace.chain.entry.Goods;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** The newest certified step of each of some items. */
+record LatestItemSteps(List<ItemValueMap.Part<Optional<ItemEvent>>> parts) {
+    private static final Set<String> CORRECTABLE =
+            Set.of("release", "commission", "ship", "receive", "sell", "return", "cancel", "destroy");
+
+    boolean allAre(Predicate<ItemEvent> wanted) {
+        return parts.stream().allMatch(part -> part.value().filter(wanted).isPresent());
+    }
+
+    boolean canBeCorrected(long now) {
+        return allAre(
+                step -> CORRECTABLE.contains(step.act()) && EventTime.isRecent(Math.min(step.blockTime(), now), now));
+    }
+
+    /** Empty if a step moved a unit of which these items are only a part. Each item must have a step. */
+    Optional<List<CorrectionReversal>> reversals(UnitRepository unitRepository) {
+        List<CorrectionReversal> all = new ArrayList<>();
+        for (List<ItemValueMap.Part<Optional<ItemEvent>>> ofEntry : IndependentStepGroup.grouped(
+                        parts, part -> part.value().orElseThrow().entry())
+                .values()) {
+            ItemEvent step = ofEntry.getFirst().value().orElseThrow();
+            List<BatchItems> items = ItemListJoiner.joined(ofEntry.stream().map(ItemValueMap.Part::items));
+            EntryName entry = EntryName.parse(step.entry());
+            if (step.viaUnit().isEmpty()) {
+                ItemListJoiner.portions(items)
+                        .forEach(some -> all.add(new CorrectionReversal(
+                                entry, Optional.of(new Goods.Loose(some)), ItemSet.ofItems(some), ItemSet.NONE)));
+            } else if (unitRepository.contents(step.viaUnit()).stream()
+                            .mapToInt(row -> row.run().count())
+                            .sum()
+                    == ItemListJoiner.count(items)) {
+                all.add(new CorrectionReversal(
+                        entry, Optional.of(Goods.unit(step.viaUnit())), ItemSet.ofItems(items), ItemSet.NONE));
+            } else {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(all);
+    }
+}

@@ -1,9 +1,0 @@
-package com.jitrace.app.goods.movement.command;
-
-import com.jitrace.app.goods.recording.PlaceInput;
-import java.util.Optional;
-
-/**
- * Corrects a certified submission of this organisation.
- */
-public record CorrectRecord(long submission, Optional<PlaceInput> where) implements MovementCommand {}

@@ -1,0 +1,12 @@
+package com.jitrace.app.goods.movement.command;
+
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.GoodsSelection;
+import java.util.Optional;
+
+/**
+ * Records a business step of an industry pack, such as cooling or a repair.
+ *
+ * @param step {@code pack.step}
+ */
+public record RecordStepCommand(GoodsSelection goods, String step, Optional<PlaceInput> where) implements MovementCommand {}

@@ -1,6 +1,0 @@
-package com.jitrace.app.goods.movement.command;
-
-/**
- * Packs, but first releases the items that are not released yet.
- */
-public record ReleaseAndPackGoods(PackGoods packing) implements MovementCommand {}

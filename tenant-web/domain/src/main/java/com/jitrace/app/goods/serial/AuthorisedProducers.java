@@ -1,0 +1,21 @@
+package com.jitrace.app.goods.serial;
+
+import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import java.util.List;
+
+/** The partners that may put a product's items into the world at this time, such as contract packers and makers of parts. */
+public record AuthorisedProducers(List<CertifiedAuthorisation> authorisations, long now) {
+    public AuthorisedProducers {
+        authorisations = authorisations.stream()
+                .filter(one -> one.allows("commission", now) || one.allows("release", now))
+                .toList();
+    }
+
+    public boolean makes(String party, String product) {
+        return authorisations.stream().anyMatch(one -> one.toParty().equals(party) && one.covers(product));
+    }
+
+    public boolean makesAny(String party) {
+        return authorisations.stream().anyMatch(one -> one.toParty().equals(party));
+    }
+}

@@ -1,7 +1,0 @@
-package com.jitrace.app.organisation.tenancy;
-
-/** A repository of the control database with sessions or links that a restore ends, because they may have been used or withdrawn after the backup. */
-public interface RestoredControlLinks {
-    /** @param now milliseconds since 1970 */
-    void endAfterRestore(OrganisationId organisation, long now);
-}

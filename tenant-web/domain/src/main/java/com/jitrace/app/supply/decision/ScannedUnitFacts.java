@@ -1,0 +1,27 @@
+package com.jitrace.app.supply.decision;
+
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import java.util.List;
+
+/**
+ * What is known of a unit whose label was scanned, and of its contents.
+ *
+ * @param where the unit is; {@link GateScanFacts.Whereabouts#ARRIVING_IN_UNIT} when it is inside another one
+ * @param parts in ranges with equal facts
+ */
+public record ScannedUnitFacts(String id, GateScanFacts.Whereabouts where, List<Stretch> parts) {
+    /** Neighbouring parts of one batch of codes. */
+    public record Stretch(String ref, ItemStateRun.Span span, GateScanFacts facts) {
+        int count() {
+            return span.last() - span.first() + 1;
+        }
+    }
+
+    public ScannedUnitFacts {
+        parts = List.copyOf(parts);
+    }
+
+    public int count() {
+        return parts.stream().mapToInt(Stretch::count).sum();
+    }
+}

@@ -1,0 +1,75 @@
+package com.jitrace.app.supply.hold;
+
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import java.time.LocalDate;
+import java.util.BitSet;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The one answer to "may this part be used?" for gate, bench and workshop, for some items of one batch. Each of them checks custody itself. */
+public final class PartUsabilityCheck {
+    /** The gravest first. */
+    public enum Obstacle {
+        RECALLED,
+        HELD,
+        /** It contains a recalled part, at any level. */
+        RECALLED_INSIDE,
+        HELD_INSIDE,
+        /** Its lot has expired. A best-before day stops nothing. */
+        EXPIRED
+    }
+
+    private record OfRun(BitSet recalled, BitSet held) {}
+
+    private final BlockedPartFinder blocked;
+    private final BlockedContentFinder.Found contents;
+    private final String product;
+    private final String ref;
+    private final long now;
+    private final String region;
+    private final Map<ItemStateRun, OfRun> runs = new HashMap<>();
+
+    PartUsabilityCheck(
+            BlockedPartFinder blocked,
+            BlockedContentFinder.Found contents,
+            String product,
+            String ref,
+            long now,
+            String region) {
+        this.blocked = blocked;
+        this.contents = contents;
+        this.product = product;
+        this.ref = ref;
+        this.now = now;
+        this.region = region;
+    }
+
+    /** Empty when the item of this run may be used. */
+    public Set<Obstacle> of(ItemStateRun run, int index) {
+        OfRun known = runs.computeIfAbsent(
+                run, first -> new OfRun(blocked.recalled(product, ref, run), blocked.held(ref, run)));
+        Set<Obstacle> found = EnumSet.noneOf(Obstacle.class);
+        for (Obstacle obstacle : Obstacle.values()) {
+            boolean applies = switch (obstacle) {
+                case RECALLED -> known.recalled().get(index - run.first());
+                case HELD -> known.held().get(index - run.first());
+                case RECALLED_INSIDE -> contents.recalled().get(index);
+                case HELD_INSIDE -> contents.held().get(index);
+                case EXPIRED -> expiry(run.state()).isPresent();
+            };
+            if (applies) {
+                found.add(obstacle);
+            }
+        }
+        return found;
+    }
+
+    /** The last day of the item's lot, if that has passed. */
+    public Optional<LocalDate> expiry(ItemState state) {
+        return blocked.expiry(state.lot(), now, region.isEmpty() ? state.region() : region);
+    }
+}

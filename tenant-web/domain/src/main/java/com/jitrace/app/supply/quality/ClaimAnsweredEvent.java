@@ -1,0 +1,19 @@
+package com.jitrace.app.supply.quality;
+
+import com.jitrace.app.organisation.event.DomainEvent;
+
+/** A supplier accepted or declined a claim; {@code sentBy} is an account of the manufacturer. */
+public record ClaimAnsweredEvent(String claim, String notice, String supplierName, boolean accepted, String sentBy)
+        implements DomainEvent {
+    public static final String TYPE = "quality.claim-answered";
+
+    @Override
+    public String type() {
+        return TYPE;
+    }
+
+    @Override
+    public String key() {
+        return claim;
+    }
+}

@@ -1,0 +1,61 @@
+package com.jitrace.app.supply.quality;
+
+import com.jitrace.app.supply.trace.TraceOrigin;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The goods that a notice covers.
+ *
+ * @param lot id of the lot on the chain, or "" for single items
+ * @param items in the order of batch and index; no two of them adjoin
+ */
+public record QualityNoticeGoods(String lot, List<TraceOrigin.Stretch> items) {
+    /** Most ranges of neighbouring items in one notice. */
+    public static final int STRETCHES_MAX = 200;
+
+    public QualityNoticeGoods {
+        items = List.copyOf(items);
+    }
+
+    /** The goods that are also in the other ranges. */
+    QualityNoticeGoods within(List<TraceOrigin.Stretch> others) {
+        Map<String, BitSet> named = bits(items);
+        Map<String, BitSet> known = bits(others);
+        List<TraceOrigin.Stretch> both = new ArrayList<>();
+        named.forEach((ref, bits) -> {
+            bits.and(known.getOrDefault(ref, new BitSet()));
+            for (int first = bits.nextSetBit(0); first >= 0; ) {
+                int end = bits.nextClearBit(first);
+                both.add(new TraceOrigin.Stretch(ref, new ItemStateRun.Span(first, end - 1)));
+                first = bits.nextSetBit(end);
+            }
+        });
+        return new QualityNoticeGoods(lot, both);
+    }
+
+    private static Map<String, BitSet> bits(List<TraceOrigin.Stretch> stretches) {
+        Map<String, BitSet> bits = new TreeMap<>();
+        stretches.forEach(some -> bits.computeIfAbsent(some.ref(), ref -> new BitSet())
+                .set(some.span().first(), some.span().last() + 1));
+        return bits;
+    }
+
+    boolean isNothing() {
+        return lot.isEmpty() && items.isEmpty();
+    }
+
+    /** The number of items. */
+    public long count() {
+        return items.stream().mapToLong(TraceOrigin.Stretch::count).sum();
+    }
+
+    /** The goods as the start of a trace. */
+    TraceOrigin origin(String title) {
+        return new TraceOrigin(title, lot, items);
+    }
+}

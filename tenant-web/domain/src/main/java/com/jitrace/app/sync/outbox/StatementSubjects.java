@@ -1,0 +1,149 @@
+package com.jitrace.app.sync.outbox;
+
+import com.jitrace.app.sync.readmodel.ItemQueries;
+import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.chain.entry.Admit;
+import com.jitrace.chain.entry.Authorise;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Building;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Issue;
+import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.Lift;
+import com.jitrace.chain.entry.Lot;
+import com.jitrace.chain.entry.Movement;
+import com.jitrace.chain.entry.Ownership;
+import com.jitrace.chain.entry.Packing;
+import com.jitrace.chain.entry.Product;
+import com.jitrace.chain.entry.Recall;
+import com.jitrace.chain.entry.Statement;
+import com.jitrace.chain.entry.Stock;
+import java.nio.charset.StandardCharsets;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** What some statements are about, as far as that decides whether a later batch may overtake them. */
+final class StatementSubjects {
+    /** The form of ids and of the names of code batches, as values of JSON. */
+    private static final Pattern NAME = Pattern.compile("\"([0-9a-f]{32}|[0-9A-Z]{5})\"");
+
+    private final Map<String, BitSet> items = new HashMap<>();
+
+    /** The units that are named or that contain what is named, and the lots of bulk stock. */
+    private final Set<String> unitsAndStocks = new HashSet<>();
+
+    /** What the statements create or fill, such as a lot or a unit. */
+    private final Set<String> defined = new HashSet<>();
+
+    private final Set<String> named = new HashSet<>();
+    private boolean recalls;
+    private boolean lifts;
+
+    private final ItemQueries itemQueries;
+    private final UnitRepository unitRepository;
+
+    StatementSubjects(ItemQueries itemQueries, UnitRepository unitRepository) {
+        this.itemQueries = itemQueries;
+        this.unitRepository = unitRepository;
+    }
+
+    static StatementSubjects of(ItemQueries itemQueries, UnitRepository unitRepository, List<Statement> statements) {
+        StatementSubjects footprint = new StatementSubjects(itemQueries, unitRepository);
+        for (Statement statement : statements) {
+            footprint.addGoodsOf(statement);
+            definedBy(statement).ifPresent(footprint.defined::add);
+            NAME.matcher(new String(statement.body().canonical(), StandardCharsets.UTF_8))
+                    .results()
+                    .forEach(name -> footprint.named.add(name.group(1)));
+            footprint.recalls |= statement instanceof Recall;
+            footprint.lifts |= statement instanceof Lift;
+        }
+        footprint.addEnclosingUnits();
+        return footprint;
+    }
+
+    /** A recall has no goods here, so that it passes a shipment of the recalled ones. */
+    private void addGoodsOf(Statement statement) {
+        switch (statement) {
+            case Movement movement -> add(movement.goods());
+            case Packing packing -> {
+                unitsAndStocks.add(packing.unit());
+                unitsAndStocks.addAll(packing.contents().units());
+                packing.contents().items().forEach(this::add);
+            }
+            case Building building -> {
+                add(building.item());
+                building.parts().items().forEach(this::add);
+                building.parts().stock().forEach(quantity -> unitsAndStocks.add(quantity.lot()));
+            }
+            case Stock stock -> unitsAndStocks.add(stock.lot());
+            case Ownership ownership -> add(ownership.item());
+            default -> {}
+        }
+    }
+
+    private static Optional<String> definedBy(Statement statement) {
+        return switch (statement) {
+            case Product product -> Optional.of(product.product());
+            case Lot lot -> Optional.of(lot.lot());
+            case Issue issue -> Optional.of(issue.batch());
+            case Admit admission -> Optional.of(admission.party());
+            case Authorise authorisation -> Optional.of(authorisation.auth());
+            case Packing packing -> Optional.of(packing.unit());
+            default -> Optional.empty();
+        };
+    }
+
+    private void add(Goods goods) {
+        switch (goods) {
+            case Goods.Loose loose -> loose.items().forEach(this::add);
+            case Goods.OfUnit unit -> unitsAndStocks.add(unit.unit());
+        }
+    }
+
+    private void add(BatchItems some) {
+        some.ranges().ranges().forEach(range -> itemsOf(some.batch()).set(range.first(), range.last() + 1));
+    }
+
+    private void add(ItemName item) {
+        itemsOf(item.batch()).set(item.index());
+    }
+
+    private BitSet itemsOf(String batch) {
+        return items.computeIfAbsent(batch, first -> new BitSet());
+    }
+
+    private void addEnclosingUnits() {
+        items.forEach((batch, indices) -> unitsAndStocks.addAll(itemQueries.enclosingUnits(batch, indices)));
+        for (String unit : List.copyOf(unitsAndStocks)) {
+            unitRepository.around(unit).forEach(outer -> unitsAndStocks.add(outer.id()));
+        }
+    }
+
+    /** Whether these statements could have another result if they overtook the earlier ones. */
+    boolean dependsOn(StatementSubjects earlier) {
+        return (recalls && earlier.lifts)
+                || (lifts && earlier.recalls)
+                || !Collections.disjoint(earlier.defined, named)
+                || !Collections.disjoint(earlier.unitsAndStocks, unitsAndStocks)
+                || items.entrySet().stream()
+                        .anyMatch(some ->
+                                some.getValue().intersects(earlier.items.getOrDefault(some.getKey(), new BitSet())));
+    }
+
+    /** From now on, what depends on the other statements depends on these. */
+    void include(StatementSubjects other) {
+        other.items.forEach((batch, indices) -> itemsOf(batch).or(indices));
+        unitsAndStocks.addAll(other.unitsAndStocks);
+        defined.addAll(other.defined);
+        recalls |= other.recalls;
+        lifts |= other.lifts;
+    }
+}

@@ -1,0 +1,35 @@
+package com.jitrace.app.start.demo;
+
+import com.jitrace.app.governance.tier.AuthorisationPreset;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+
+/** Makes one of the demo's tiers the supplier of the next. */
+@ApplicationScoped
+class DemoSupplierAgreements {
+    private final DemoAdmission admission;
+    private final DemoAccounts accounts;
+    private final DemoMakers makers;
+    private final DemoConsents consents;
+
+    @Inject
+    DemoSupplierAgreements(DemoAdmission admission, DemoAccounts accounts, DemoMakers makers, DemoConsents consents) {
+        this.admission = admission;
+        this.accounts = accounts;
+        this.makers = makers;
+        this.consents = consents;
+    }
+
+    /** Returns the party to which the maker ships. */
+    String agree(DemoTier maker, DemoTier customer, DemoGoodsJourney.ChainWait done) {
+        OrganisationId buyer = customer.brand().id();
+        String party = admission.admit(customer.login(), buyer, maker.brand().id(), AuthorisationPreset.SUPPLIER, done);
+        accounts.as(customer.login(), () -> {
+            makers.buy(customer.brand(), party, maker.product(), customer.product(), done);
+            return true;
+        });
+        consents.give(maker, party, done);
+        return admission.brandParty(buyer);
+    }
+}

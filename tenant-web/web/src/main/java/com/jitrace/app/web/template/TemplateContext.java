@@ -1,0 +1,82 @@
+package com.jitrace.app.web.template;
+
+import com.jitrace.app.governance.filing.DomainIcpFiling;
+import com.jitrace.app.sync.chainstatus.PublicChainFacts;
+import com.jitrace.app.web.security.SecurityFilter;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.Base64;
+import java.util.List;
+import java.util.function.Function;
+
+/** What a template needs from the server for one answer. */
+public final class TemplateContext {
+    private final HttpServletRequest request;
+    private final StaticFiles files;
+    private final Function<PackPanel, String> panels;
+    private final PublicChainFacts chain;
+    private final PageLegalRequirements pageLegalRequirements;
+    private final boolean chainClosed;
+
+    TemplateContext(
+            HttpServletRequest request,
+            StaticFiles files,
+            Function<PackPanel, String> panels,
+            PublicChainFacts chain,
+            PageLegalRequirements pageLegalRequirements,
+            boolean chainClosed) {
+        this.chainClosed = chainClosed;
+        this.pageLegalRequirements = pageLegalRequirements;
+        this.request = request;
+        this.files = files;
+        this.panels = panels;
+        this.chain = chain;
+    }
+
+    public String nonce() {
+        return (String) request.getAttribute(SecurityFilter.NONCE);
+    }
+
+    /** The style sheet. It is written into the page, because a second request takes long in a slow network. */
+    public String styles() {
+        return files.styles(request.getServletContext(), "public.css");
+    }
+
+    /** The hash of the genesis document, whose validators must have signed. */
+    public String genesis() {
+        return chain.chainId();
+    }
+
+    public boolean hasOneValidator() {
+        return chain.hasOneValidator();
+    }
+
+    public boolean isChainClosed() {
+        return chainClosed;
+    }
+
+    public List<DomainIcpFiling.FooterLine> filings() {
+        return pageLegalRequirements.filings(request);
+    }
+
+    public boolean showsMaps() {
+        return pageLegalRequirements.showsMaps();
+    }
+
+    /** SHA-256 of a file below /static, 64 hex digits. */
+    public String hash(String file) {
+        return files.hash(request.getServletContext(), file).hex();
+    }
+
+    /** The same hash in the form of an integrity attribute. */
+    public String integrity(String file) {
+        return "sha256-"
+                + Base64.getEncoder()
+                        .encodeToString(
+                                files.hash(request.getServletContext(), file).bytes());
+    }
+
+    /** The panel as HTML. */
+    public String panel(PackPanel panel) {
+        return panels.apply(panel);
+    }
+}
