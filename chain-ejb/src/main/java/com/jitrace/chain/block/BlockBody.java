@@ -1,9 +1,9 @@
 package com.jitrace.chain.block;
 
 import com.jitrace.chain.entry.BlockHeader;
-import com.jitrace.chain.entry.Limits;
-import com.jitrace.chain.entry.Malformed;
-import com.jitrace.chain.merkle.Tiles;
+import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.entry.MalformedStatementException;
+import com.jitrace.chain.merkle.MerkleTiles;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.List;
 /** The leaves of a block on disk and on the wire: (uint16 BE length ‖ leaf)*, as in C2SP entry bundles. */
 public final class BlockBody {
     private static final int LENGTH_BYTES = 2;
-    private static final int BUNDLE_BYTES_MAX = Tiles.WIDTH * (LENGTH_BYTES + Limits.LEAF_BYTES_MAX);
+    private static final int BUNDLE_BYTES_MAX = MerkleTiles.WIDTH * (LENGTH_BYTES + ChainLimits.LEAF_BYTES_MAX);
 
     private BlockBody() {}
 
@@ -22,9 +22,9 @@ public final class BlockBody {
         return out.array();
     }
 
-    /** Throws {@link Malformed} if the bytes are not such a sequence, or exceed the limits of a block. */
+    /** Throws {@link MalformedStatementException} if the bytes are not such a sequence, or exceed the limits of a block. */
     public static List<byte[]> decode(byte[] body) {
-        return decode(body, Limits.BLOCK_BYTES_MAX);
+        return decode(body, ChainLimits.BLOCK_BYTES_MAX);
     }
 
     /** The same for a C2SP entry bundle: its leaves may come from several blocks, and be more than a block may hold. */
@@ -34,21 +34,21 @@ public final class BlockBody {
 
     private static List<byte[]> decode(byte[] body, int bytesMax) {
         if (body.length > bytesMax) {
-            throw Malformed.limit(body.length + " bytes of leaves; at most " + bytesMax);
+            throw MalformedStatementException.limit(body.length + " bytes of leaves; at most " + bytesMax);
         }
         ByteBuffer in = ByteBuffer.wrap(body);
         List<byte[]> leaves = new ArrayList<>();
         while (in.hasRemaining()) {
             int length = in.remaining() < LENGTH_BYTES ? -1 : Short.toUnsignedInt(in.getShort());
             if (length < 0 || length > in.remaining()) {
-                throw Malformed.form("a body that ends inside leaf " + leaves.size());
+                throw MalformedStatementException.form("a body that ends inside leaf " + leaves.size());
             }
             byte[] leaf = new byte[length];
             in.get(leaf);
             leaves.add(leaf);
         }
-        if (leaves.isEmpty() || leaves.size() > Limits.BLOCK_LEAVES_MAX) {
-            throw Malformed.limit("a block of " + leaves.size() + " leaves");
+        if (leaves.isEmpty() || leaves.size() > ChainLimits.BLOCK_LEAVES_MAX) {
+            throw MalformedStatementException.limit("a block of " + leaves.size() + " leaves");
         }
         return leaves;
     }
@@ -58,7 +58,7 @@ public final class BlockBody {
         try {
             List<byte[]> leaves = decode(body);
             return BlockHeader.parse(leaves.get(leaves.size() - 1)).height();
-        } catch (Malformed e) {
+        } catch (MalformedStatementException e) {
             return -1;
         }
     }

@@ -2,13 +2,13 @@ package com.jitrace.chain.block;
 
 import com.jitrace.chain.checkpoint.CheckpointText;
 import com.jitrace.chain.entry.BatchHeader;
+import com.jitrace.chain.entry.BatchRefusal;
 import com.jitrace.chain.entry.BlockHeader;
-import com.jitrace.chain.entry.Malformed;
-import com.jitrace.chain.entry.Refusal;
-import com.jitrace.chain.ledger.InForce;
+import com.jitrace.chain.entry.MalformedStatementException;
+import com.jitrace.chain.ledger.ActiveValidators;
 import com.jitrace.chain.ledger.Ledger;
-import com.jitrace.chain.ledger.State;
-import com.jitrace.chain.signing.OpenedBatch;
+import com.jitrace.chain.ledger.LedgerState;
+import com.jitrace.chain.signing.ParsedBatch;
 import com.jitrace.chain.signing.SignedBatch;
 import java.util.Arrays;
 import java.util.List;
@@ -23,7 +23,7 @@ import java.util.Optional;
 public record BlockValidation(Ledger ledger, String chainId) {
     public sealed interface Result {}
 
-    public record Valid(Executed block) implements Result {}
+    public record Valid(ExecutedBlock block) implements Result {}
 
     /**
      * The block may not follow this tip.
@@ -38,41 +38,41 @@ public record BlockValidation(Ledger ledger, String chainId) {
      */
     @FunctionalInterface
     public interface Opener {
-        /** Throws {@link Malformed} if no complete batch is there. */
-        OpenedBatch.Opening open(List<byte[]> leaves, int at);
+        /** Throws {@link MalformedStatementException} if no complete batch is there. */
+        ParsedBatch.Opening open(List<byte[]> leaves, int at);
     }
 
     /** Opens the batch at this index, without a cache. */
-    public static OpenedBatch.Opening open(List<byte[]> leaves, int at, String chainId) {
-        return OpenedBatch.open(batch(leaves, at), chainId);
+    public static ParsedBatch.Opening open(List<byte[]> leaves, int at, String chainId) {
+        return ParsedBatch.open(batch(leaves, at), chainId);
     }
 
-    /** The bytes of the batch at this index; throws {@link Malformed} if no complete batch is there. */
+    /** The bytes of the batch at this index; throws {@link MalformedStatementException} if no complete batch is there. */
     public static SignedBatch batch(List<byte[]> leaves, int at) {
         int end = at + 1 + BatchHeader.parse(leaves.get(at)).count();
         if (end > leaves.size() - 1) {
-            throw Malformed.form("a batch that reaches beyond its block");
+            throw MalformedStatementException.form("a batch that reaches beyond its block");
         }
         return new SignedBatch(leaves.get(at), leaves.subList(at + 1, end));
     }
 
-    public Result judge(Tip parent, State state, byte[] body) {
+    public Result judge(ChainTip parent, LedgerState state, byte[] body) {
         try {
             return judge(parent, state, BlockBody.decode(body));
-        } catch (Malformed e) {
+        } catch (MalformedStatementException e) {
             return new Invalid(0, e.detail());
         }
     }
 
-    public Result judge(Tip parent, State state, List<byte[]> leaves) {
+    public Result judge(ChainTip parent, LedgerState state, List<byte[]> leaves) {
         return judge(parent, state, leaves, (all, at) -> open(all, at, chainId));
     }
 
-    public Result judge(Tip parent, State state, List<byte[]> leaves, Opener opener) {
+    public Result judge(ChainTip parent, LedgerState state, List<byte[]> leaves, Opener opener) {
         int last = leaves.size() - 1;
         try {
             BlockHeader header = BlockHeader.parse(leaves.get(last));
-            InForce inForce = ledger.named(state, parent.height() + 1);
+            ActiveValidators inForce = ledger.named(state, parent.height() + 1);
             String misfit = misfit(parent, inForce, header);
             if (!misfit.isEmpty()) {
                 return new Invalid(last, misfit);
@@ -86,7 +86,7 @@ public record BlockValidation(Ledger ledger, String chainId) {
             if (wrongBatch.isPresent()) {
                 return wrongBatch.get();
             }
-            Executed executed = draft.close(inForce.epoch(), header.proposer(), header.set());
+            ExecutedBlock executed = draft.close(inForce.epoch(), header.proposer(), header.set());
             if (!executed.header().equals(header)) {
                 return new Invalid(last, "its leaf says " + header + ", its content is " + executed.header());
             }
@@ -95,7 +95,7 @@ public record BlockValidation(Ledger ledger, String chainId) {
                             .isPresent()
                     ? new Invalid(last, "not the block that the reports voted for")
                     : new Valid(executed);
-        } catch (Malformed e) {
+        } catch (MalformedStatementException e) {
             return new Invalid(last, e.detail());
         }
     }
@@ -105,11 +105,11 @@ public record BlockValidation(Ledger ledger, String chainId) {
         int at = 0;
         try {
             while (at < leaves.size() - 1) {
-                OpenedBatch.Opening opening = opener.open(leaves, at);
-                if (opening instanceof OpenedBatch.Closed closed) {
+                ParsedBatch.Opening opening = opener.open(leaves, at);
+                if (opening instanceof ParsedBatch.Closed closed) {
                     return Optional.of(refused(at, closed.refusal()));
                 }
-                OpenedBatch batch = ((OpenedBatch.Opened) opening).batch();
+                ParsedBatch batch = ((ParsedBatch.Opened) opening).batch();
                 BlockBuilder.Addition addition = draft.add(batch);
                 if (addition instanceof BlockBuilder.Rejected rejected) {
                     return Optional.of(refused(at, rejected.refusal()));
@@ -119,17 +119,17 @@ public record BlockValidation(Ledger ledger, String chainId) {
                 at += batch.leaves();
             }
             return Optional.empty();
-        } catch (Malformed e) {
+        } catch (MalformedStatementException e) {
             return Optional.of(new Invalid(at, e.detail()));
         }
     }
 
-    private static Invalid refused(int batchLeaf, Refusal refusal) {
+    private static Invalid refused(int batchLeaf, BatchRefusal refusal) {
         return new Invalid(batchLeaf + 1 + refusal.entry(), refusal.toString());
     }
 
     /** At a height that the operators settled, their documents must be valid, and the block must be the adopted one if there is one. */
-    private Optional<String> unsettled(Tip parent, State state, List<byte[]> leaves) {
+    private Optional<String> unsettled(ChainTip parent, LedgerState state, List<byte[]> leaves) {
         long height = parent.height() + 1;
         if (ledger.epochs().settling(height).isEmpty()) {
             return Optional.empty();
@@ -141,18 +141,18 @@ public record BlockValidation(Ledger ledger, String chainId) {
                         .map(body -> "another block was adopted at height " + height));
     }
 
-    private Optional<CheckpointText> forced(Tip parent, State state) {
+    private Optional<CheckpointText> forced(ChainTip parent, LedgerState state) {
         long height = parent.height() + 1;
         return ledger.epochs().adopted(height).flatMap(body -> ledger.forced(state, height, below(parent)));
     }
 
-    private Optional<CheckpointText> below(Tip parent) {
+    private Optional<CheckpointText> below(ChainTip parent) {
         return parent.height() == 0
                 ? Optional.empty()
                 : Optional.of(parent.checkpoint(ledger.epochs().origin()));
     }
 
-    private static String misfit(Tip parent, InForce inForce, BlockHeader header) {
+    private static String misfit(ChainTip parent, ActiveValidators inForce, BlockHeader header) {
         if (header.height() != parent.height() + 1 || !header.prev().equals(parent.blockHash())) {
             return "height " + header.height() + " does not follow height " + parent.height();
         } else if (header.time() <= parent.time()) {

@@ -1,9 +1,9 @@
 package com.jitrace.chain.block;
 
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.ledger.State;
-import com.jitrace.chain.merkle.ItemTree;
-import com.jitrace.chain.merkle.StateTree;
+import com.jitrace.chain.ledger.LedgerState;
+import com.jitrace.chain.merkle.ItemMerkleTree;
+import com.jitrace.chain.merkle.StateMerkleTree;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  * The state below a block that is being built. It keeps the nodes of item trees that the rules read, because the block's end needs the same ones
  * again, and those of a scattered item come from the disk. Other threads may read it after {@link #end}.
  */
-final class ItemNodeCache implements State {
-    private final State below;
-    private volatile @Nullable Map<ItemTree.Place, ItemTree.Node> read = new HashMap<>();
+final class ItemNodeCache implements LedgerState {
+    private final LedgerState below;
+    private volatile @Nullable Map<ItemMerkleTree.Place, ItemMerkleTree.Node> read = new HashMap<>();
 
-    ItemNodeCache(State below) {
+    ItemNodeCache(LedgerState below) {
         this.below = below;
     }
 
@@ -27,13 +27,13 @@ final class ItemNodeCache implements State {
     }
 
     @Override
-    public ItemTree.Node node(ItemTree.Place place) {
-        Map<ItemTree.Place, ItemTree.Node> nodes = read;
+    public ItemMerkleTree.Node node(ItemMerkleTree.Place place) {
+        Map<ItemMerkleTree.Place, ItemMerkleTree.Node> nodes = read;
         return nodes == null ? below.node(place) : nodes.computeIfAbsent(place, below::node);
     }
 
     @Override
-    public Optional<StateTree.Node> node(StateTree.Place place) {
+    public Optional<StateMerkleTree.Node> node(StateMerkleTree.Place place) {
         return below.node(place);
     }
 

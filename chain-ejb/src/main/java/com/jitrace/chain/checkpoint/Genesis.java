@@ -2,10 +2,10 @@ package com.jitrace.chain.checkpoint;
 
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
-import com.jitrace.chain.entry.Malformed;
+import com.jitrace.chain.entry.MalformedStatementException;
+import com.jitrace.chain.merkle.DomainSeparationTag;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.Tag;
-import com.jitrace.chain.signing.Operators;
+import com.jitrace.chain.signing.OperatorSet;
 import com.jitrace.chain.signing.PublicKey;
 import java.util.List;
 import java.util.Map;
@@ -26,28 +26,28 @@ public record Genesis(
         if (origin.isBlank() || origin.contains("\n") || epoch < 0) {
             throw new IllegalArgumentException("no origin or epoch: " + origin + ", " + epoch);
         }
-        new Operators(keys(operators), operatorThreshold);
+        new OperatorSet(keys(operators), operatorThreshold);
     }
 
     private static Map<String, PublicKey> keys(List<Operator> operators) {
         return operators.stream().collect(Collectors.toMap(Operator::name, Operator::key));
     }
 
-    public Operators asOperators() {
-        return new Operators(keys(operators), operatorThreshold);
+    public OperatorSet asOperators() {
+        return new OperatorSet(keys(operators), operatorThreshold);
     }
 
     public int quorum() {
         return validatorSet.quorum();
     }
 
-    public List<Vkey> validators() {
+    public List<VerificationKey> validators() {
         return validatorSet.validators();
     }
 
     /** 64 hex digits. */
     public String chainId() {
-        return Hash.tagged(Tag.GENESIS, canonical()).hex();
+        return Hash.tagged(DomainSeparationTag.GENESIS, canonical()).hex();
     }
 
     public byte[] canonical() {
@@ -67,7 +67,7 @@ public record Genesis(
                 .canonical();
     }
 
-    /** Reads a genesis document; throws {@link Malformed} if it is none. */
+    /** Reads a genesis document; throws {@link MalformedStatementException} if it is none. */
     public static Genesis parse(byte[] canonical) {
         CanonicalJson object = CanonicalJson.parse(canonical);
         try {
@@ -79,15 +79,15 @@ public record Genesis(
                             o -> new Operator(
                                     o.text("name"),
                                     PublicKey.ofBase64(o.text("key"))
-                                            .orElseThrow(() -> Malformed.form("no operator key")))),
+                                            .orElseThrow(() -> MalformedStatementException.form("no operator key")))),
                     (int) object.whole("operatorThreshold"),
                     ValidatorSet.of(object.get("validators").orElse(Json.whole(0))));
             if (!java.util.Arrays.equals(genesis.canonical(), canonical)) {
-                throw Malformed.form("a genesis with other fields");
+                throw MalformedStatementException.form("a genesis with other fields");
             }
             return genesis;
         } catch (IllegalStateException | IllegalArgumentException e) {
-            throw Malformed.form("no genesis: " + e.getMessage());
+            throw MalformedStatementException.form("no genesis: " + e.getMessage());
         }
     }
 }

@@ -2,8 +2,8 @@ package com.jitrace.chain.checkpoint;
 
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
+import com.jitrace.chain.merkle.DomainSeparationTag;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.Tag;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** A validator set; the order is part of its hash. */
-public record ValidatorSet(List<Vkey> validators) {
+public record ValidatorSet(List<VerificationKey> validators) {
     private record Hashed(ValidatorSet set, Hash hash) {}
 
     /** Every block needs the hash, and the set seldom changes. */
@@ -21,8 +21,8 @@ public record ValidatorSet(List<Vkey> validators) {
     public ValidatorSet {
         validators = List.copyOf(validators);
         if (validators.isEmpty()
-                || validators.stream().map(Vkey::name).distinct().count() != validators.size()
-                || validators.stream().map(Vkey::key).distinct().count() != validators.size()) {
+                || validators.stream().map(VerificationKey::name).distinct().count() != validators.size()
+                || validators.stream().map(VerificationKey::key).distinct().count() != validators.size()) {
             throw new IllegalArgumentException("no validator, or a name or key twice: " + validators);
         }
     }
@@ -37,8 +37,8 @@ public record ValidatorSet(List<Vkey> validators) {
         return (validators.size() - 1) / 3;
     }
 
-    public Optional<Vkey> named(String name) {
-        for (Vkey validator : validators) {
+    public Optional<VerificationKey> named(String name) {
+        for (VerificationKey validator : validators) {
             if (validator.name().equals(name)) {
                 return Optional.of(validator);
             }
@@ -47,7 +47,7 @@ public record ValidatorSet(List<Vkey> validators) {
     }
 
     public Set<String> names() {
-        return validators.stream().map(Vkey::name).collect(Collectors.toUnmodifiableSet());
+        return validators.stream().map(VerificationKey::name).collect(Collectors.toUnmodifiableSet());
     }
 
     /** The form in the genesis and in the state: {@code [{name,vkey}]}. */
@@ -59,12 +59,12 @@ public record ValidatorSet(List<Vkey> validators) {
 
     /** Reads what {@link #json} wrote; throws IllegalArgumentException for anything else. */
     public static ValidatorSet of(Json written) {
-        List<Vkey> validators = new ArrayList<>();
+        List<VerificationKey> validators = new ArrayList<>();
         if (written instanceof Json.Array array) {
             for (Json element : array.values()) {
                 CanonicalJson object = element instanceof CanonicalJson o ? o : CanonicalJson.EMPTY;
                 validators.add(object.optionalText("vkey")
-                        .flatMap(Vkey::parse)
+                        .flatMap(VerificationKey::parse)
                         .filter(k -> object.optionalText("name").equals(Optional.of(k.name())))
                         .orElseThrow(() -> new IllegalArgumentException("no vkey: " + object)));
             }
@@ -84,6 +84,6 @@ public record ValidatorSet(List<Vkey> validators) {
         // CanonicalJson is always an object: write the array as its only field and cut the field's name off.
         String wrapped = new String(CanonicalJson.EMPTY.with("v", json()).canonical(), StandardCharsets.UTF_8);
         String array = wrapped.substring("{\"v\":".length(), wrapped.length() - 1);
-        return Hash.tagged(Tag.SET, array.getBytes(StandardCharsets.UTF_8));
+        return Hash.tagged(DomainSeparationTag.SET, array.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -1,12 +1,12 @@
 package com.jitrace.chain.cli;
 
-import com.jitrace.chain.entry.Approval;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Governed;
+import com.jitrace.chain.entry.GovernanceStatement;
 import com.jitrace.chain.entry.Json;
-import com.jitrace.chain.entry.Malformed;
+import com.jitrace.chain.entry.MalformedStatementException;
+import com.jitrace.chain.entry.OperatorApproval;
 import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.signing.Operators;
+import com.jitrace.chain.signing.OperatorSet;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.wiring.SeedFile;
 import java.io.IOException;
@@ -33,30 +33,31 @@ final class ApproveCommand {
             SecretKey secret = SeedFile.read(seed);
             String chain = asked.text("chain");
             List<String> lines = new ArrayList<>();
-            for (Governed statement : statements(asked)) {
+            for (GovernanceStatement statement : statements(asked)) {
                 words.println("signing for chain " + chain + ": " + statement.type() + " " + statement.body());
-                Governed signed = Operators.sign(statement.withApprovals(List.of()), chain, ANY_NAME, secret);
-                for (Approval approval : signed.approvals()) {
+                GovernanceStatement signed =
+                        OperatorSet.sign(statement.withApprovals(List.of()), chain, ANY_NAME, secret);
+                for (OperatorApproval approval : signed.approvals()) {
                     lines.add(approval.sig());
                 }
             }
             lines.forEach(signatures::println);
             return 0;
-        } catch (IOException | Malformed | IllegalStateException e) {
+        } catch (IOException | MalformedStatementException | IllegalStateException e) {
             words.println("not signed: " + e.getMessage());
             return NOT_READABLE;
         }
     }
 
-    private static List<Governed> statements(CanonicalJson asked) {
+    private static List<GovernanceStatement> statements(CanonicalJson asked) {
         if (!(asked.get("s").orElse(Json.whole(0)) instanceof Json.Array rows)) {
             throw new IllegalStateException("the file has no statements");
         }
-        List<Governed> found = new ArrayList<>();
+        List<GovernanceStatement> found = new ArrayList<>();
         for (Json row : rows.values()) {
             if (row instanceof CanonicalJson object
                     && object.get("body").orElse(row) instanceof CanonicalJson body
-                    && Statement.parse(object.text("t"), body) instanceof Governed governed) {
+                    && Statement.parse(object.text("t"), body) instanceof GovernanceStatement governed) {
                 found.add(governed);
             } else {
                 throw new IllegalStateException("operators do not sign this: " + row);

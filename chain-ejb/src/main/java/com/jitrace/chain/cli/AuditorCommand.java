@@ -1,7 +1,7 @@
 package com.jitrace.chain.cli;
 
-import com.jitrace.chain.wiring.Auditors;
-import com.jitrace.chain.wiring.Settings;
+import com.jitrace.chain.wiring.AdmittedAuditors;
+import com.jitrace.chain.wiring.NodeSettings;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -24,11 +24,11 @@ final class AuditorCommand {
      */
     static OptionalInt run(List<String> words, PrintStream out, PrintStream err) {
         Path home = Path.of(words.getFirst());
-        if (!Files.isDirectory(Settings.at(home).chainFolder())) {
+        if (!Files.isDirectory(NodeSettings.at(home).chainFolder())) {
             err.println(home + " is not the data folder of a node");
             return OptionalInt.of(NOT_READABLE);
         }
-        Auditors auditors = new Auditors(home, Clock.systemUTC());
+        AdmittedAuditors auditors = new AdmittedAuditors(home, Clock.systemUTC());
         try {
             if (words.size() == 1) {
                 auditors.all().forEach((name, until) -> out.println(name + " until " + until));

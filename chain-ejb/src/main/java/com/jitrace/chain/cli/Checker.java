@@ -1,21 +1,21 @@
 package com.jitrace.chain.cli;
 
-import static com.jitrace.chain.proof.JsonParts.child;
-import static com.jitrace.chain.proof.NotProved.require;
+import static com.jitrace.chain.proof.ProofFailedException.require;
+import static com.jitrace.chain.proof.ProofJsonReader.child;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Malformed;
+import com.jitrace.chain.entry.MalformedStatementException;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.proof.AnswerCheck;
-import com.jitrace.chain.proof.FactCheck;
+import com.jitrace.chain.proof.CheckpointSigners;
+import com.jitrace.chain.proof.ExportedSiteVerifier;
 import com.jitrace.chain.proof.FileSet;
-import com.jitrace.chain.proof.Label;
 import com.jitrace.chain.proof.LooseJsonReader;
-import com.jitrace.chain.proof.NotProved;
-import com.jitrace.chain.proof.Signers;
-import com.jitrace.chain.proof.SiteCheck;
+import com.jitrace.chain.proof.PrintedItemLabel;
+import com.jitrace.chain.proof.ProofFailedException;
+import com.jitrace.chain.proof.PublishedFactVerifier;
 import com.jitrace.chain.proof.TiledLog;
+import com.jitrace.chain.proof.VerdictProofVerifier;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -62,9 +62,9 @@ public final class Checker {
         } catch (CheckerArguments.Wrong e) {
             out.println(e.getMessage());
             return WRONG_ARGUMENTS;
-        } catch (NotProved
-                | Dossier.Wrong
-                | Malformed
+        } catch (ProofFailedException
+                | DossierZip.Wrong
+                | MalformedStatementException
                 | IllegalArgumentException
                 | IllegalStateException
                 | ArithmeticException e) {
@@ -89,7 +89,7 @@ public final class Checker {
     private static String expectedChain(List<String> sources, PrintStream out) throws IOException {
         Set<String> named = new HashSet<>();
         for (String source : sources) {
-            boolean published = UrlSource.isAddress(source);
+            boolean published = UrlChainSource.isAddress(source);
             String hash = (published
                             ? new String(origin(source).read("/.well-known/jitrace-chain.txt"), UTF_8)
                             : source)
@@ -107,23 +107,23 @@ public final class Checker {
         return named.iterator().next();
     }
 
-    private static UrlSource origin(String address) {
-        return UrlSource.direct(URI.create(address).resolve("/").toString());
+    private static UrlChainSource origin(String address) {
+        return UrlChainSource.direct(URI.create(address).resolve("/").toString());
     }
 
     private static FileSet filesAt(String place) {
-        return UrlSource.isAddress(place) ? UrlSource.direct(place) : new FolderFiles(Path.of(place));
+        return UrlChainSource.isAddress(place) ? UrlChainSource.direct(place) : new FolderFiles(Path.of(place));
     }
 
-    private void check() throws IOException, Dossier.Wrong {
+    private void check() throws IOException, DossierZip.Wrong {
         String what = arguments.what();
-        if (UrlSource.isAddress(what)) {
+        if (UrlChainSource.isAddress(what)) {
             address(what);
         } else if (Files.isDirectory(Path.of(what))) {
             folder(new FolderFiles(Path.of(what)));
         } else if (!what.toLowerCase(Locale.ROOT).endsWith(".zip")) {
             saved(LooseJsonReader.read(FolderFiles.bytes(Path.of(what))));
-        } else if (ExportCheck.isExport(Path.of(what))) {
+        } else if (ExportVerifier.isExport(Path.of(what))) {
             try (FileSystem zip = FileSystems.newFileSystem(Path.of(what))) {
                 export(new FolderFiles(zip.getPath("/")));
             }
@@ -134,34 +134,34 @@ public final class Checker {
 
     private void address(String address) throws IOException {
         String path = URI.create(address).getRawPath();
-        Optional<Label> label = Label.inPath(path);
+        Optional<PrintedItemLabel> label = PrintedItemLabel.inPath(path);
         if (label.isEmpty()) {
-            new LogCheck(chainId, out).check(UrlSource.direct(address), arguments);
+            new ChainLogVerifier(chainId, out).check(UrlChainSource.direct(address), arguments);
             return;
         }
         arguments.allowOnly();
         FileSet server = origin(address);
-        if (server.find(SiteCheck.SETTINGS).isPresent()) {
+        if (server.find(ExportedSiteVerifier.SETTINGS).isPresent()) {
             onSite(server, label.get());
             return;
         }
         CanonicalJson answer = server.json(path + "?format=json");
-        Signers signers = Signers.of(server).expecting(chainId);
-        AnswerCheck.Proved proved = AnswerCheck.check(signers, answer, label.get());
+        CheckpointSigners signers = CheckpointSigners.of(server).expecting(chainId);
+        VerdictProofVerifier.Proved proved = VerdictProofVerifier.check(signers, answer, label.get());
         proved.asOf()
                 .map(block -> Duration.ofMillis(System.currentTimeMillis() - block.time())
                         .abs())
                 .ifPresent(age -> require(
                         age.compareTo(ANSWER_AGE_MAX) < 0,
                         "age: the block is " + age.toMinutes() + " minutes from this clock"));
-        FactCheck.checkFiles(server, answer);
+        PublishedFactVerifier.checkFiles(server, answer);
         print(signers, label.get(), proved);
     }
 
     private void folder(FolderFiles folder) throws IOException {
         if (folder.has(TiledLog.CHECKPOINT)) {
-            new LogCheck(chainId, out).check(folder, arguments);
-        } else if (folder.has(ExportCheck.GENESIS)) {
+            new ChainLogVerifier(chainId, out).check(folder, arguments);
+        } else if (folder.has(ExportVerifier.GENESIS)) {
             export(folder);
         } else {
             throw new CheckerArguments.Wrong(
@@ -172,29 +172,29 @@ public final class Checker {
     private void saved(CanonicalJson file) throws IOException {
         arguments.allowOnly("--from", "--code");
         boolean complete = file.get("answer").isPresent();
-        Signers signers = complete
-                ? Signers.of(file)
-                : Signers.of(
+        CheckpointSigners signers = complete
+                ? CheckpointSigners.of(file)
+                : CheckpointSigners.of(
                         filesAt(
                                 arguments
                                         .option("--from")
                                         .orElseThrow(
                                                 () -> new CheckerArguments.Wrong(
                                                         "This answer does not contain the genesis. Add --from with the address of its installation."))));
-        Label label = Label.typed(
+        PrintedItemLabel label = PrintedItemLabel.typed(
                 file.optionalText("gtin").orElse(""), arguments.option("--code").orElseGet(() -> file.text("code")));
         print(
                 signers,
                 label,
-                AnswerCheck.check(signers.expecting(chainId), complete ? child(file, "answer") : file, label));
+                VerdictProofVerifier.check(signers.expecting(chainId), complete ? child(file, "answer") : file, label));
     }
 
-    private void onSite(FileSet files, Label label) throws IOException {
-        SiteCheck site = new SiteCheck(files, chainId);
+    private void onSite(FileSet files, PrintedItemLabel label) throws IOException {
+        ExportedSiteVerifier site = new ExportedSiteVerifier(files, chainId);
         print(site.signers(), label, site.item(label));
     }
 
-    private void print(Signers signers, Label label, AnswerCheck.Proved proved) {
+    private void print(CheckpointSigners signers, PrintedItemLabel label, VerdictProofVerifier.Proved proved) {
         signers.newest().ifPresent(checkpoint -> out.println(checkpoint.summary()));
         String name = child(child(proved.answer(), "proof"), "serial")
                 .optionalText("name")
@@ -204,7 +204,7 @@ public final class Checker {
         proved.asOf()
                 .ifPresent(block ->
                         out.println("as of block " + block.height() + ", " + Instant.ofEpochMilli(block.time())));
-        ItemSentences.of(proved).forEach(out::println);
+        CheckerItemTexts.of(proved).forEach(out::println);
     }
 
     private void export(FolderFiles folder) throws IOException {
@@ -213,13 +213,13 @@ public final class Checker {
         FileSet siteFiles = served.orElse(new FolderFiles(folder.at("/site")));
         Optional<String> code = arguments.option("--code");
         if (code.isPresent()) {
-            onSite(siteFiles, Label.typed("", code.get()));
+            onSite(siteFiles, PrintedItemLabel.typed("", code.get()));
             return;
         }
-        ExportCheck export = new ExportCheck(folder);
-        Signers signers = export.signers().expecting(chainId);
-        Optional<SiteCheck> site = served.isPresent() || folder.has("/site")
-                ? Optional.of(new SiteCheck(siteFiles, chainId))
+        ExportVerifier export = new ExportVerifier(folder);
+        CheckpointSigners signers = export.signers().expecting(chainId);
+        Optional<ExportedSiteVerifier> site = served.isPresent() || folder.has("/site")
+                ? Optional.of(new ExportedSiteVerifier(siteFiles, chainId))
                 : Optional.empty();
         String proved = export.proofs() + " entries, " + export.files() + " files, " + export.codes(site) + " codes";
         if (site.isPresent()) {
@@ -227,15 +227,15 @@ public final class Checker {
                     + " passports of models and lots";
         }
         out.println(signers.newest()
-                .orElseThrow(() -> new NotProved("the export has no entries"))
+                .orElseThrow(() -> new ProofFailedException("the export has no entries"))
                 .summary());
         out.println("proved: " + proved);
         out.println("not checked: tables, links, hidden codes, scripts, and that nothing was left out");
     }
 
-    private void dossier(Path zip) throws IOException, Dossier.Wrong {
+    private void dossier(Path zip) throws IOException, DossierZip.Wrong {
         arguments.allowOnly();
-        DossierCheck.Sound sound = new DossierCheck(Dossier.read(zip)).check();
+        DossierVerifier.Sound sound = new DossierVerifier(DossierZip.read(zip)).check();
         require(sound.chainId().equals(chainId), "genesis: this is chain " + sound.chainId());
         out.println(sound.checkpoint().summary());
         out.println("proved: " + sound.entries() + " entries, " + sound.records() + " records, " + sound.documents()

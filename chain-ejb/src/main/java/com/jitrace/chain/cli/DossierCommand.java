@@ -1,7 +1,7 @@
 package com.jitrace.chain.cli;
 
-import com.jitrace.chain.proof.NotProved;
-import com.jitrace.chain.proof.Signers;
+import com.jitrace.chain.proof.CheckpointSigners;
+import com.jitrace.chain.proof.ProofFailedException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.FileSystem;
@@ -32,20 +32,20 @@ record DossierCommand(Path zip, Optional<String> genesis, PrintStream out) {
 
     int run() {
         try {
-            if (ExportCheck.isExport(zip)) {
+            if (ExportVerifier.isExport(zip)) {
                 try (FileSystem files = FileSystems.newFileSystem(zip)) {
-                    report(new ExportCheck(new FolderFiles(files.getPath("/"))));
+                    report(new ExportVerifier(new FolderFiles(files.getPath("/"))));
                 }
             } else {
-                Dossier dossier = Dossier.read(zip);
-                report(new DossierCheck(dossier).check());
+                DossierZip dossier = DossierZip.read(zip);
+                report(new DossierVerifier(dossier).check());
                 // anybody can change the comment, so it must not steer the terminal or pass for a result
                 dossier.comment()
                         .lines()
                         .forEach(line -> out.println(
                                 "stated, not proved: " + line.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", " ")));
             }
-        } catch (Dossier.Wrong | NotProved e) {
+        } catch (DossierZip.Wrong | ProofFailedException e) {
             out.println("refused: " + e.getMessage());
             return VerifyCommand.CORRUPT;
         } catch (IOException e) {
@@ -58,14 +58,14 @@ record DossierCommand(Path zip, Optional<String> genesis, PrintStream out) {
         return VerifyCommand.SOUND;
     }
 
-    private void reportChain(String chainId) throws Dossier.Wrong {
+    private void reportChain(String chainId) throws DossierZip.Wrong {
         if (genesis.isPresent() && !genesis.get().equals(chainId)) {
-            throw new Dossier.Wrong("genesis.json", "its hash is " + chainId + ", not " + genesis.get());
+            throw new DossierZip.Wrong("genesis.json", "its hash is " + chainId + ", not " + genesis.get());
         }
         out.println("chain " + chainId);
     }
 
-    private void report(ExportCheck export) throws Dossier.Wrong, IOException {
+    private void report(ExportVerifier export) throws DossierZip.Wrong, IOException {
         long proofs = export.proofs();
         reportChain(export.signers().genesis().chainId());
         out.println("sound: an export with " + proofs + " proofs, each to a log that a quorum signed");
@@ -73,9 +73,9 @@ record DossierCommand(Path zip, Optional<String> genesis, PrintStream out) {
         out.println("not proved: its tables, codes and files, and that no entry was left out");
     }
 
-    private void report(DossierCheck.Sound sound) throws Dossier.Wrong {
+    private void report(DossierVerifier.Sound sound) throws DossierZip.Wrong {
         reportChain(sound.chainId());
-        Signers.Signed signed = sound.checkpoint();
+        CheckpointSigners.Signed signed = sound.checkpoint();
         out.println("sound: the pack of " + sound.of() + ", " + sound.files() + " files as the manifest names them");
         out.println("proved: " + sound.entries() + " entries are in the log of " + signed.size() + " leaves that "
                 + signed.certificate().signers(signed.set()).size()

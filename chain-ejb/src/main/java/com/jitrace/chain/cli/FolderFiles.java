@@ -1,6 +1,6 @@
 package com.jitrace.chain.cli;
 
-import static com.jitrace.chain.proof.NotProved.require;
+import static com.jitrace.chain.proof.ProofFailedException.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.jitrace.chain.proof.FileSet;

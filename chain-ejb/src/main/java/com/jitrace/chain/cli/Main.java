@@ -1,12 +1,12 @@
 package com.jitrace.chain.cli;
 
-import com.jitrace.chain.adapter.http.LoneServer;
-import com.jitrace.chain.adapter.http.ReadAccess;
-import com.jitrace.chain.adapter.http.ReadInterface;
+import com.jitrace.chain.adapter.http.ChainHttpApi;
+import com.jitrace.chain.adapter.http.ChainReadAccess;
+import com.jitrace.chain.adapter.http.StandaloneHttpServer;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.wiring.ChainNode;
-import com.jitrace.chain.wiring.NewNetwork;
-import com.jitrace.chain.wiring.Settings;
+import com.jitrace.chain.wiring.NetworkFolderCreator;
+import com.jitrace.chain.wiring.NodeSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 
 /**
  * The entry point of chain.jar: {@code verify}, {@code node}, {@code network}, {@code beside}, {@code approve}, {@code report}, {@code settle},
- * {@code install}, and the commands of {@link MemberCommand} and {@link CopyCommands}. Without arguments it prints their usage.
+ * {@code install}, and the commands of {@link MemberCommand} and {@link ChainCopyCommands}. Without arguments it prints their usage.
  */
 public final class Main {
     private static final int USAGE = 64;
@@ -32,7 +32,8 @@ public final class Main {
             if (pack.isPresent()) {
                 System.exit(pack.get().run());
             }
-            Optional<VerifyCommand> command = VerifyCommand.of(rest, System.out, Progress.onStandardError());
+            Optional<VerifyCommand> command =
+                    VerifyCommand.of(rest, System.out, VerificationProgress.onStandardError());
             System.exit(command.map(VerifyCommand::run).orElseGet(Main::usage));
         } else if (arguments.length >= 1 && arguments.length <= 2 && arguments[0].equals("node")) {
             node(arguments.length == 2 ? Integer.parseInt(arguments[1]) : 0);
@@ -47,7 +48,7 @@ public final class Main {
                     .orElseGet(Main::usage));
         } else {
             List<String> words = List.of(arguments);
-            OptionalInt copying = CopyCommands.run(words, System.out, System.err);
+            OptionalInt copying = ChainCopyCommands.run(words, System.out, System.err);
             System.exit(
                     copying.isPresent()
                             ? copying.getAsInt()
@@ -56,7 +57,7 @@ public final class Main {
     }
 
     private static int settling(List<String> arguments) {
-        SettleCommands commands = new SettleCommands(System.out, System.err);
+        SettlementCommands commands = new SettlementCommands(System.out, System.err);
         List<Path> files = arguments.stream().skip(1).map(Path::of).toList();
         return switch (arguments.isEmpty() ? "" : arguments.get(0) + " " + files.size()) {
             case "report 1" -> commands.report(files.get(0));
@@ -117,7 +118,7 @@ public final class Main {
         List<Path> homes = IntStream.rangeClosed(1, validators)
                 .mapToObj(i -> folder.resolve("v" + i))
                 .toList();
-        Genesis genesis = NewNetwork.create(homes, "jitrace.local/network", 2);
+        Genesis genesis = NetworkFolderCreator.create(homes, "jitrace.local/network", 2);
         System.out.println("chain " + genesis.chainId() + ", quorum "
                 + genesis.validatorSet().quorum());
         homes.forEach(home -> System.out.println("JITRACE_HOME=" + home + " java -jar chain.jar node"));
@@ -125,8 +126,9 @@ public final class Main {
 
     /** Creates the chain that a node would create here, but with several validators. */
     private static void beside(int validators) throws IOException {
-        Settings settings = Settings.read(System.getProperties(), System.getenv());
-        Genesis genesis = NewNetwork.create(settings.homesBeside(validators), settings.origin(), settings.operators());
+        NodeSettings settings = NodeSettings.read(System.getProperties(), System.getenv());
+        Genesis genesis =
+                NetworkFolderCreator.create(settings.homesBeside(validators), settings.origin(), settings.operators());
         System.out.println("chain " + genesis.chainId() + ", quorum "
                 + genesis.validatorSet().quorum());
     }
@@ -137,9 +139,9 @@ public final class Main {
         if (System.getProperty(POOL_THREADS) == null && Runtime.getRuntime().availableProcessors() <= 2) {
             System.setProperty(POOL_THREADS, "2");
         }
-        ReadAccess access = Settings.readAccess(System.getProperties(), System.getenv());
-        ChainNode opened = ChainNode.open(Settings.read(System.getProperties(), System.getenv()));
-        LoneServer server = new LoneServer(new ReadInterface(opened.node(), access), port);
+        ChainReadAccess access = NodeSettings.readAccess(System.getProperties(), System.getenv());
+        ChainNode opened = ChainNode.open(NodeSettings.read(System.getProperties(), System.getenv()));
+        StandaloneHttpServer server = new StandaloneHttpServer(new ChainHttpApi(opened.node(), access), port);
         CountDownLatch stopped = new CountDownLatch(1);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             server.close();

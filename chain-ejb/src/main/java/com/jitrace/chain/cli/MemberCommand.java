@@ -1,8 +1,8 @@
 package com.jitrace.chain.cli;
 
-import com.jitrace.chain.checkpoint.Vkey;
-import com.jitrace.chain.entry.Malformed;
-import com.jitrace.chain.wiring.NewMember;
+import com.jitrace.chain.checkpoint.VerificationKey;
+import com.jitrace.chain.entry.MalformedStatementException;
+import com.jitrace.chain.wiring.MemberFolderCreator;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.NoSuchFileException;
@@ -31,7 +31,7 @@ final class MemberCommand {
             return ran(words, out) ? OptionalInt.of(0) : OptionalInt.empty();
         } catch (NoSuchFileException e) {
             errors.println("refused: there is no " + e.getMessage());
-        } catch (IOException | Malformed | IllegalArgumentException | IllegalStateException e) {
+        } catch (IOException | MalformedStatementException | IllegalArgumentException | IllegalStateException e) {
             errors.println("refused: " + e.getMessage());
         }
         return OptionalInt.of(REFUSED);
@@ -47,13 +47,13 @@ final class MemberCommand {
     private static boolean ran(List<String> words, PrintStream out) throws IOException {
         String command = words.isEmpty() ? "" : words.get(0);
         if (command.equals("join") && words.size() == 3) {
-            NewMember.Joined joined = NewMember.join(Path.of(words.get(1)), Path.of(words.get(2)));
+            MemberFolderCreator.Joined joined = MemberFolderCreator.join(Path.of(words.get(1)), Path.of(words.get(2)));
             out.println("key for the operators: " + joined.vkey().text());
             out.println("for every other node: chain.jar peer <its home> "
                     + joined.vkey().name() + " " + joined.order() + " " + joined.peer()
                     + joined.certificate().map(c -> " 127.0.0.1 " + c).orElse(""));
         } else if (command.equals("peer") && words.size() >= 5 && words.size() <= 7) {
-            NewMember.tell(
+            MemberFolderCreator.tell(
                     Path.of(words.get(1)),
                     words.get(2),
                     words.size() > 5 ? words.get(5) : "127.0.0.1",
@@ -61,20 +61,21 @@ final class MemberCommand {
                     port(words.get(4)),
                     words.stream().skip(6).findFirst());
         } else if (command.equals("listen") && (words.size() == 2 || words.size() == 3)) {
-            NewMember.listen(Path.of(words.get(1)), words.stream().skip(2).findFirst());
+            MemberFolderCreator.listen(
+                    Path.of(words.get(1)), words.stream().skip(2).findFirst());
             out.println("counts from the node's next start on");
         } else if (command.equals("certificate") && words.size() == 2) {
-            out.println(NewMember.certificate(Path.of(words.get(1))));
+            out.println(MemberFolderCreator.certificate(Path.of(words.get(1))));
         } else if (command.equals("secure") && words.size() >= 4 && words.size() % 2 == 0) {
             Map<String, String> certificates = new TreeMap<>();
             for (int at = 2; at < words.size(); at += 2) {
                 certificates.put(words.get(at), words.get(at + 1));
             }
-            NewMember.secure(Path.of(words.get(1)), certificates);
+            MemberFolderCreator.secure(Path.of(words.get(1)), certificates);
         } else if (command.equals("forget") && words.size() == 3) {
-            NewMember.forget(Path.of(words.get(1)), words.get(2));
+            MemberFolderCreator.forget(Path.of(words.get(1)), words.get(2));
         } else if (command.equals("rotate") && words.size() == 2) {
-            Vkey next = NewMember.nextKey(Path.of(words.get(1)));
+            VerificationKey next = MemberFolderCreator.nextKey(Path.of(words.get(1)));
             out.println("restart the node, then remove " + next.name() + " and add it with the new key");
             out.println("key for the operators: " + next.text());
         } else {

@@ -1,6 +1,6 @@
 package com.jitrace.chain.cli;
 
-import com.jitrace.chain.entry.Malformed;
+import com.jitrace.chain.entry.MalformedStatementException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -15,7 +15,7 @@ record VerifyCommand(
         Optional<String> expectedChain,
         Optional<Path> resume,
         PrintStream out,
-        Progress progress) {
+        VerificationProgress progress) {
     static final int SOUND = 0;
     static final int CORRUPT = 1;
     static final int FORK = 2;
@@ -23,7 +23,7 @@ record VerifyCommand(
     private static final String RESUME = "--resume";
 
     /** Empty if the arguments are not valid. */
-    static Optional<VerifyCommand> of(List<String> arguments, PrintStream out, Progress progress) {
+    static Optional<VerifyCommand> of(List<String> arguments, PrintStream out, VerificationProgress progress) {
         List<String> places = new ArrayList<>(arguments);
         Optional<Path> resume = Optional.empty();
         int at = places.indexOf(RESUME);
@@ -42,9 +42,9 @@ record VerifyCommand(
     }
 
     int run() {
-        try (Source source = source(places.get(0));
-                Workplace workplace = workplace(source)) {
-            Verification verification = new Verification(source, workplace, progress);
+        try (ChainSource source = source(places.get(0));
+                VerificationWorkFolder workplace = workplace(source)) {
+            ChainVerification verification = new ChainVerification(source, workplace, progress);
             String chainId = verification.chainId();
             if (expectedChain
                     .filter(expected -> !expected.equalsIgnoreCase(chainId))
@@ -52,9 +52,9 @@ record VerifyCommand(
                 out.println("another chain: " + chainId + ", not " + expectedChain.get());
                 return CORRUPT;
             }
-            Verification.Result result = verification.run();
-            for (int i = 1; i < places.size() && result instanceof Verification.Sound; i++) {
-                try (Source other = source(places.get(i))) {
+            ChainVerification.Result result = verification.run();
+            for (int i = 1; i < places.size() && result instanceof ChainVerification.Sound; i++) {
+                try (ChainSource other = source(places.get(i))) {
                     // a wrong address has no checkpoint either, and must not pass as a view without a fork
                     other.genesis();
                     result = other.checkpoint().flatMap(verification::confront).orElse(result);
@@ -62,7 +62,7 @@ record VerifyCommand(
             }
             progress.end();
             return report(verification, result);
-        } catch (Malformed e) {
+        } catch (MalformedStatementException e) {
             progress.end();
             out.println("corrupt: " + e.detail());
             return CORRUPT;
@@ -73,28 +73,28 @@ record VerifyCommand(
         }
     }
 
-    private Workplace workplace(Source source) throws IOException {
+    private VerificationWorkFolder workplace(ChainSource source) throws IOException {
         return resume.isPresent()
-                ? Workplace.kept(resume.get(), source.genesis().chainId())
-                : Workplace.temporary();
+                ? VerificationWorkFolder.kept(resume.get(), source.genesis().chainId())
+                : VerificationWorkFolder.temporary();
     }
 
-    static Source source(String place) throws IOException {
-        return UrlSource.isAddress(place) ? new UrlSource(place) : new FolderSource(Path.of(place));
+    static ChainSource source(String place) throws IOException {
+        return UrlChainSource.isAddress(place) ? new UrlChainSource(place) : new FolderChainSource(Path.of(place));
     }
 
-    private int report(Verification verification, Verification.Result result) {
+    private int report(ChainVerification verification, ChainVerification.Result result) {
         out.println("chain " + verification.chainId());
-        if (result instanceof Verification.Sound sound) {
+        if (result instanceof ChainVerification.Sound sound) {
             out.println("sound: " + sound.height() + " blocks, " + sound.size() + " leaves"
                     + (sound.state() ? ", and the stored state" : ""));
             verification.lastCheckpoint().ifPresent(out::println);
             return SOUND;
-        } else if (result instanceof Verification.Corrupt corrupt) {
+        } else if (result instanceof ChainVerification.Corrupt corrupt) {
             out.println("corrupt: " + corrupt.where());
             return CORRUPT;
         }
-        Verification.Fork fork = (Verification.Fork) result;
+        ChainVerification.Fork fork = (ChainVerification.Fork) result;
         out.println("fork evidence: " + fork.validator() + " signed both");
         out.println(fork.first());
         out.println(fork.second());

@@ -16,14 +16,14 @@ public record BatchHeader(
     private static final String TYPE = "batch";
 
     public BatchHeader {
-        Form.id(author);
-        Form.hash(chain);
-        Form.between("count", count, 1, Limits.BATCH_ENTRIES_MAX);
-        Form.id(key);
-        Form.id(nonce);
-        Form.between("notAfter", notAfter, 0, Limits.NUMBER_MAX);
-        Form.hash(root);
-        Form.sig(sig);
+        ValueFormatChecks.id(author);
+        ValueFormatChecks.hash(chain);
+        ValueFormatChecks.between("count", count, 1, ChainLimits.BATCH_ENTRIES_MAX);
+        ValueFormatChecks.id(key);
+        ValueFormatChecks.id(nonce);
+        ValueFormatChecks.between("notAfter", notAfter, 0, ChainLimits.NUMBER_MAX);
+        ValueFormatChecks.hash(root);
+        ValueFormatChecks.sig(sig);
     }
 
     /** The canonical header without its signature: the bytes that are signed under tag "batch". */
@@ -46,26 +46,26 @@ public record BatchHeader(
     }
 
     public byte[] signature() {
-        return Form.base64(sig, 64);
+        return ValueFormatChecks.base64(sig, 64);
     }
 
-    /** Reads a leaf; throws {@link Malformed}. */
+    /** Reads a leaf; throws {@link MalformedStatementException}. */
     public static BatchHeader parse(byte[] leaf) {
-        if (leaf.length > Limits.LEAF_BYTES_MAX) {
-            throw Malformed.limit("a leaf of " + leaf.length + " bytes");
+        if (leaf.length > ChainLimits.LEAF_BYTES_MAX) {
+            throw MalformedStatementException.limit("a leaf of " + leaf.length + " bytes");
         }
-        Fields fields = new Fields(CanonicalJson.parse(leaf));
+        JsonFieldReader fields = new JsonFieldReader(CanonicalJson.parse(leaf));
         BatchHeader header = new BatchHeader(
                 fields.text("author"),
                 fields.text("chain"),
-                (int) fields.whole("count", 1, Limits.BATCH_ENTRIES_MAX),
+                (int) fields.whole("count", 1, ChainLimits.BATCH_ENTRIES_MAX),
                 fields.text("key"),
                 fields.text("n"),
                 fields.time("notAfter"),
                 fields.text("root"),
                 fields.text("sig"));
         if (!fields.text("t").equals(TYPE)) {
-            throw Malformed.form("not a batch leaf");
+            throw MalformedStatementException.form("not a batch leaf");
         }
         fields.end();
         return header;

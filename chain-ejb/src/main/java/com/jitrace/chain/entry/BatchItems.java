@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Items of one batch of codes: {@code {"b":"7F3KQ","r":"0-99,120"}}. */
-public record BatchItems(String batch, Ranges ranges) {
+public record BatchItems(String batch, IndexRanges ranges) {
     public BatchItems {
-        Form.ref(batch);
+        ValueFormatChecks.ref(batch);
     }
 
     static Json write(List<BatchItems> items) {
@@ -18,8 +18,8 @@ public record BatchItems(String batch, Ranges ranges) {
     static List<BatchItems> read(List<CanonicalJson> objects) {
         List<BatchItems> items = new ArrayList<>();
         for (CanonicalJson object : objects) {
-            Fields fields = new Fields(object);
-            items.add(new BatchItems(fields.text("b", Form::ref), Ranges.parse(fields.text("r"))));
+            JsonFieldReader fields = new JsonFieldReader(object);
+            items.add(new BatchItems(fields.text("b", ValueFormatChecks::ref), IndexRanges.parse(fields.text("r"))));
             fields.end();
         }
         return checked(items);
@@ -28,24 +28,25 @@ public record BatchItems(String batch, Ranges ranges) {
     /** Checks that the list is sorted by batch, names each batch once, has at least one item and stays within the limits of one entry. */
     static List<BatchItems> checked(List<BatchItems> items) {
         if (items.isEmpty()) {
-            throw Malformed.form("no items");
+            throw MalformedStatementException.form("no items");
         }
         return checkedIfAny(items);
     }
 
     static List<BatchItems> checkedIfAny(List<BatchItems> items) {
         if (items.size() > 1) {
-            Form.ascending("items", items.stream().map(BatchItems::batch).toList());
+            ValueFormatChecks.ascending(
+                    "items", items.stream().map(BatchItems::batch).toList());
         }
         int ranges = 0;
         for (BatchItems some : items) {
             ranges += some.ranges.ranges().size();
         }
-        if (ranges > Limits.ENTRY_RANGES_MAX) {
-            throw Malformed.limit("more than " + Limits.ENTRY_RANGES_MAX + " ranges");
+        if (ranges > ChainLimits.ENTRY_RANGES_MAX) {
+            throw MalformedStatementException.limit("more than " + ChainLimits.ENTRY_RANGES_MAX + " ranges");
         }
-        if (count(items) > Limits.ENTRY_ITEMS_MAX) {
-            throw Malformed.limit("more than " + Limits.ENTRY_ITEMS_MAX + " items");
+        if (count(items) > ChainLimits.ENTRY_ITEMS_MAX) {
+            throw MalformedStatementException.limit("more than " + ChainLimits.ENTRY_ITEMS_MAX + " items");
         }
         return List.copyOf(items);
     }
@@ -59,7 +60,7 @@ public record BatchItems(String batch, Ranges ranges) {
     }
 
     /** Reads an optional field: an empty list is written by leaving the field out. */
-    static List<BatchItems> readIfAny(Fields fields) {
+    static List<BatchItems> readIfAny(JsonFieldReader fields) {
         return fields.optionalObjects("items")
                 .map(BatchItems::read)
                 .map(BatchItems::checked)

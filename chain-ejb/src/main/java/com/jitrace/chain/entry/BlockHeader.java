@@ -21,15 +21,15 @@ public record BlockHeader(
     private static final String TYPE = "block";
 
     public BlockHeader {
-        Form.between("batches", batches, 0, Limits.BLOCK_LEAVES_MAX);
-        Form.between("entries", entries, 0, Limits.BLOCK_LEAVES_MAX);
-        Form.between("epoch", epoch, 0, Limits.NUMBER_MAX);
-        Form.between("height", height, 1, Limits.NUMBER_MAX);
-        Form.hash(prev);
-        Form.name(proposer);
-        Form.hash(set);
-        Form.hash(state);
-        Form.between("time", time, 0, Limits.NUMBER_MAX);
+        ValueFormatChecks.between("batches", batches, 0, ChainLimits.BLOCK_LEAVES_MAX);
+        ValueFormatChecks.between("entries", entries, 0, ChainLimits.BLOCK_LEAVES_MAX);
+        ValueFormatChecks.between("epoch", epoch, 0, ChainLimits.NUMBER_MAX);
+        ValueFormatChecks.between("height", height, 1, ChainLimits.NUMBER_MAX);
+        ValueFormatChecks.hash(prev);
+        ValueFormatChecks.name(proposer);
+        ValueFormatChecks.hash(set);
+        ValueFormatChecks.hash(state);
+        ValueFormatChecks.between("time", time, 0, ChainLimits.NUMBER_MAX);
     }
 
     public byte[] leaf() {
@@ -47,24 +47,24 @@ public record BlockHeader(
                 .canonical();
     }
 
-    /** Reads a leaf; throws {@link Malformed}. */
+    /** Reads a leaf; throws {@link MalformedStatementException}. */
     public static BlockHeader parse(byte[] leaf) {
-        if (leaf.length > Limits.LEAF_BYTES_MAX) {
-            throw Malformed.limit("a leaf of " + leaf.length + " bytes");
+        if (leaf.length > ChainLimits.LEAF_BYTES_MAX) {
+            throw MalformedStatementException.limit("a leaf of " + leaf.length + " bytes");
         }
-        Fields fields = new Fields(CanonicalJson.parse(leaf));
+        JsonFieldReader fields = new JsonFieldReader(CanonicalJson.parse(leaf));
         BlockHeader header = new BlockHeader(
-                (int) fields.whole("batches", 0, Limits.BLOCK_LEAVES_MAX),
-                (int) fields.whole("entries", 0, Limits.BLOCK_LEAVES_MAX),
-                fields.whole("epoch", 0, Limits.NUMBER_MAX),
-                fields.whole("height", 1, Limits.NUMBER_MAX),
+                (int) fields.whole("batches", 0, ChainLimits.BLOCK_LEAVES_MAX),
+                (int) fields.whole("entries", 0, ChainLimits.BLOCK_LEAVES_MAX),
+                fields.whole("epoch", 0, ChainLimits.NUMBER_MAX),
+                fields.whole("height", 1, ChainLimits.NUMBER_MAX),
                 fields.hash("prev"),
-                fields.text("proposer", Form::name),
+                fields.text("proposer", ValueFormatChecks::name),
                 fields.hash("set"),
                 fields.hash("state"),
                 fields.time("time"));
         if (!fields.text("t").equals(TYPE)) {
-            throw Malformed.form("not a block leaf");
+            throw MalformedStatementException.form("not a block leaf");
         }
         fields.end();
         return header;

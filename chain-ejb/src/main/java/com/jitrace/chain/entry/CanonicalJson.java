@@ -28,7 +28,7 @@ public final class CanonicalJson implements Json {
         return names.length == 0 ? EMPTY : new CanonicalJson(names, values);
     }
 
-    /** Reads bytes that must be in canonical form; throws {@link Malformed} otherwise. */
+    /** Reads bytes that must be in canonical form; throws {@link MalformedStatementException} otherwise. */
     public static CanonicalJson parse(byte[] canonical) {
         return JsonReader.readCanonical(canonical);
     }
@@ -191,10 +191,10 @@ public final class CanonicalJson implements Json {
         }
     }
 
-    /** Reads each element of a list, as an empty object if it is none; throws {@link Malformed} if the field is no list. */
+    /** Reads each element of a list, as an empty object if it is none; throws {@link MalformedStatementException} if the field is no list. */
     public <T> List<T> objects(String name, Function<CanonicalJson, T> reader) {
         if (!(get(name).orElse(EMPTY) instanceof Json.Array array)) {
-            throw Malformed.form("no " + name);
+            throw MalformedStatementException.form("no " + name);
         }
         return array.values().stream()
                 .map(value -> reader.apply(value instanceof CanonicalJson object ? object : EMPTY))

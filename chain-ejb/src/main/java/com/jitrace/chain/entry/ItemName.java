@@ -3,15 +3,15 @@ package com.jitrace.chain.entry;
 /** Names an item by its index in a batch of codes, written "7F3KQ/12". */
 public record ItemName(String batch, int index) {
     public ItemName {
-        Form.ref(batch);
-        Form.between("index", index, 0, Limits.ISSUE_CODES_MAX - 1L);
+        ValueFormatChecks.ref(batch);
+        ValueFormatChecks.between("index", index, 0, ChainLimits.ISSUE_CODES_MAX - 1L);
     }
 
     /** Reads the written form; a name has exactly one (no leading zeros). */
     public static ItemName parse(String text) {
         int slash = text.indexOf('/');
         if (slash < 0 || !text.substring(slash + 1).matches("0|[1-9][0-9]{0,7}")) {
-            throw Malformed.form("no item");
+            throw MalformedStatementException.form("no item");
         }
         return new ItemName(text.substring(0, slash), Integer.parseInt(text.substring(slash + 1)));
     }

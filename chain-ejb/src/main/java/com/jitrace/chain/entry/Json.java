@@ -9,7 +9,7 @@ public sealed interface Json permits Json.Text, Json.Whole, Json.Flag, Json.Arra
     /** A whole number, |value| ≤ 2^53−1. */
     record Whole(long value) implements Json {
         public Whole {
-            if (Math.abs(value) > Limits.NUMBER_MAX) {
+            if (Math.abs(value) > ChainLimits.NUMBER_MAX) {
                 throw new IllegalArgumentException("beyond 2^53-1: " + value);
             }
         }

@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * Reads JSON in the chain's canonical form: RFC 8785 without fractions and null, with limits for numbers and depth. Each rule is checked while the
- * bytes are read, so the value need not be written again and compared. Throws {@link Malformed} for everything else.
+ * bytes are read, so the value need not be written again and compared. Throws {@link MalformedStatementException} for everything else.
  */
 final class JsonReader {
     private static final int DIGITS_MAX = 16;
@@ -23,7 +23,7 @@ final class JsonReader {
     static CanonicalJson readCanonical(byte[] bytes) {
         JsonReader reader = new JsonReader(bytes);
         if (reader.peek() != '{') {
-            throw Malformed.form("not an object");
+            throw MalformedStatementException.form("not an object");
         }
         CanonicalJson object = reader.object(1);
         if (reader.at != bytes.length) {
@@ -34,8 +34,8 @@ final class JsonReader {
 
     private Json value(int depth) {
         int first = peek();
-        if (depth > Limits.JSON_DEPTH_MAX && (first == '{' || first == '[')) {
-            throw Malformed.form("deeper than " + Limits.JSON_DEPTH_MAX);
+        if (depth > ChainLimits.JSON_DEPTH_MAX && (first == '{' || first == '[')) {
+            throw MalformedStatementException.form("deeper than " + ChainLimits.JSON_DEPTH_MAX);
         }
         return switch (first) {
             case '{' -> object(depth);
@@ -58,7 +58,8 @@ final class JsonReader {
             String name = string();
             expect(':');
             if (!fields.add(name, value(depth + 1))) {
-                throw Malformed.form("not in canonical form: field " + name + " is twice there or out of order");
+                throw MalformedStatementException.form(
+                        "not in canonical form: field " + name + " is twice there or out of order");
             }
             if (peek() == '}') {
                 at++;
@@ -109,8 +110,8 @@ final class JsonReader {
         if (at == start || bytes[start] == '0' && (at - start > 1 || negative)) {
             throw wrong("a whole number in its shortest form");
         }
-        if (value > Limits.NUMBER_MAX) {
-            throw Malformed.form("beyond 2^53-1: " + value);
+        if (value > ChainLimits.NUMBER_MAX) {
+            throw MalformedStatementException.form("beyond 2^53-1: " + value);
         }
         return new Json.Whole(negative ? -value : value);
     }
@@ -161,7 +162,7 @@ final class JsonReader {
                     .decode(ByteBuffer.wrap(bytes, from, to - from))
                     .toString();
         } catch (CharacterCodingException e) {
-            throw Malformed.form("not UTF-8");
+            throw MalformedStatementException.form("not UTF-8");
         }
     }
 
@@ -188,7 +189,7 @@ final class JsonReader {
         int value = hex() << 4 | hex();
         boolean shorter = value == '\b' || value == '\t' || value == '\n' || value == '\f' || value == '\r';
         if (value >= 0x20 || shorter) {
-            throw Malformed.form("not in canonical form: an escape that is not needed");
+            throw MalformedStatementException.form("not in canonical form: an escape that is not needed");
         }
         return (char) value;
     }
@@ -207,7 +208,7 @@ final class JsonReader {
     /** The byte at the current position; negative if it is beyond ASCII. */
     private int peek() {
         if (at >= bytes.length) {
-            throw Malformed.form("ends too early");
+            throw MalformedStatementException.form("ends too early");
         }
         return bytes[at];
     }
@@ -219,7 +220,7 @@ final class JsonReader {
         at++;
     }
 
-    private Malformed wrong(String expected) {
-        return Malformed.form("expected " + expected + " at " + at);
+    private MalformedStatementException wrong(String expected) {
+        return MalformedStatementException.form("expected " + expected + " at " + at);
     }
 }

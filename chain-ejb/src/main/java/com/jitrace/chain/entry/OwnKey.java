@@ -3,7 +3,7 @@ package com.jitrace.chain.entry;
 import java.util.Optional;
 
 /**
- * What a brand's {@link OwnKeyChange}s add up to: the value of {@code own-key.P} in the state. Times are milliseconds since 1970.
+ * What a brand's {@link OwnKeyChangeStatement}s add up to: the value of {@code own-key.P} in the state. Times are milliseconds since 1970.
  *
  * @param pub the key that must countersign
  * @param seq the number of changes
@@ -42,13 +42,13 @@ public record OwnKey(
     }
 
     /** After a valid change in a block of this time. */
-    public OwnKey after(OwnKeyChange change, long time) {
+    public OwnKey after(OwnKeyChangeStatement change, long time) {
         OwnKey before = at(time);
         return change.lost()
                 ? new OwnKey(
                         before.pub,
                         change.seq(),
-                        Optional.of(time + Limits.LOST_KEY_DELAY_MILLIS),
+                        Optional.of(time + ChainLimits.LOST_KEY_DELAY_MILLIS),
                         change.pub(),
                         before.lapsed)
                 : new OwnKey(change.pub(), change.seq(), Optional.empty(), Optional.empty(), before.lapsed);

@@ -1,12 +1,12 @@
 package com.jitrace.chain.epoch;
 
 import com.jitrace.chain.checkpoint.ValidatorSet;
-import com.jitrace.chain.entry.Approval;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
-import com.jitrace.chain.entry.Malformed;
-import com.jitrace.chain.merkle.Tag;
-import com.jitrace.chain.signing.Operators;
+import com.jitrace.chain.entry.MalformedStatementException;
+import com.jitrace.chain.entry.OperatorApproval;
+import com.jitrace.chain.merkle.DomainSeparationTag;
+import com.jitrace.chain.signing.OperatorSet;
 import com.jitrace.chain.signing.SecretKey;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -32,9 +32,9 @@ public record EpochDocument(
         long height,
         String prev,
         ValidatorSet set,
-        List<Report> reports,
+        List<ValidatorEpochReport> reports,
         Optional<byte[]> block,
-        List<Approval> approvals) {
+        List<OperatorApproval> approvals) {
     private static final String TYPE = "epoch";
     private static final String APPROVALS = "approvals";
 
@@ -60,7 +60,9 @@ public record EpochDocument(
                 .with("prev", prev)
                 .with(
                         "reports",
-                        new Json.Array(reports.stream().<Json>map(Report::json).toList()))
+                        new Json.Array(reports.stream()
+                                .<Json>map(ValidatorEpochReport::json)
+                                .toList()))
                 .with("set", set.json())
                 .with("t", TYPE);
     }
@@ -77,24 +79,26 @@ public record EpochDocument(
     }
 
     private byte[] signedBytes() {
-        return Tag.EPOCH.before(unsigned().canonical());
+        return DomainSeparationTag.EPOCH.before(unsigned().canonical());
     }
 
     /** The document with one more operator's signature. */
     public EpochDocument signedBy(String operator, SecretKey secret) {
-        Map<String, Approval> all = new TreeMap<>();
+        Map<String, OperatorApproval> all = new TreeMap<>();
         approvals.forEach(a -> all.put(a.operator(), a));
-        all.put(operator, new Approval(operator, Base64.getEncoder().encodeToString(secret.sign(signedBytes()))));
+        all.put(
+                operator,
+                new OperatorApproval(operator, Base64.getEncoder().encodeToString(secret.sign(signedBytes()))));
         return new EpochDocument(chain, epoch, height, prev, set, reports, block, new ArrayList<>(all.values()));
     }
 
     /** True if at least the threshold of operators signed, each once, and every approval is valid. */
-    public boolean approvedBy(Operators operators) {
-        return approvals.stream().map(Approval::operator).distinct().count() == approvals.size()
+    public boolean approvedBy(OperatorSet operators) {
+        return approvals.stream().map(OperatorApproval::operator).distinct().count() == approvals.size()
                 && operators.approve(signedBytes(), approvals);
     }
 
-    /** Reads what {@link #json} wrote; throws {@link Malformed}. */
+    /** Reads what {@link #json} wrote; throws {@link MalformedStatementException}. */
     public static EpochDocument parse(byte[] canonical) {
         return of(CanonicalJson.parse(canonical));
     }
@@ -107,15 +111,15 @@ public record EpochDocument(
                     written.whole("height"),
                     written.text("prev"),
                     ValidatorSet.of(written.get("set").orElse(Json.whole(0))),
-                    written.objects("reports", Report::of),
+                    written.objects("reports", ValidatorEpochReport::of),
                     written.optionalText("block").map(b -> Base64.getDecoder().decode(b)),
-                    written.objects(APPROVALS, o -> new Approval(o.text("operator"), o.text("sig"))));
+                    written.objects(APPROVALS, o -> new OperatorApproval(o.text("operator"), o.text("sig"))));
             if (!document.json().equals(written)) {
-                throw Malformed.form("an epoch document with other fields");
+                throw MalformedStatementException.form("an epoch document with other fields");
             }
             return document;
         } catch (IllegalStateException | IllegalArgumentException e) {
-            throw Malformed.form("no epoch document: " + e.getMessage());
+            throw MalformedStatementException.form("no epoch document: " + e.getMessage());
         }
     }
 }

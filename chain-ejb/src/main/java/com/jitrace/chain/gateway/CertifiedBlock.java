@@ -1,7 +1,7 @@
 package com.jitrace.chain.gateway;
 
 import com.jitrace.chain.entry.BatchHeader;
-import com.jitrace.chain.entry.Entry;
+import com.jitrace.chain.entry.LogEntry;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.signing.SignedBatch;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ public record CertifiedBlock(long height, long time, long firstIndex, List<byte[
                     header.author(),
                     header.key(),
                     firstIndex + at,
-                    entries.stream().map(e -> Entry.parse(e).statement()).toList()));
+                    entries.stream().map(e -> LogEntry.parse(e).statement()).toList()));
             at += 1 + header.count();
         }
         return batches;

@@ -1,7 +1,7 @@
 package com.jitrace.chain.gateway;
 
 import com.jitrace.chain.checkpoint.Genesis;
-import com.jitrace.chain.epoch.Succession;
+import com.jitrace.chain.epoch.ValidatorSuccession;
 import com.jitrace.chain.signing.SignedBatch;
 import java.util.List;
 import java.util.Map;
@@ -13,21 +13,21 @@ public interface ChainGateway {
     Genesis genesis();
 
     /** What leads from the validators of the genesis to those who signed the published checkpoint. */
-    Succession succession();
+    ValidatorSuccession succession();
 
     /** Puts a batch into the pool, or refuses it if it can never be valid. An accepted batch is not final yet: see {@link #outcome}. */
-    Submission submit(SignedBatch batch);
+    BatchSubmissionResult submit(SignedBatch batch);
 
     /** The outcome of a batch. A final outcome is always available, a refusal until the batch's notAfter and only while memory allows. */
-    Outcome outcome(String batchId);
+    BatchOutcome outcome(String batchId);
 
-    Head head();
+    ChainHead head();
 
     /**
      * Why {@link #submit} accepts no batches at present: this node hears too few validators or has halted. Empty while it accepts them, unless the
      * pool is full.
      */
-    Optional<Standstill> standstill();
+    Optional<ChainStandstill> standstill();
 
     /** The network as this node sees it, for monitoring. Sends no request to other nodes. */
     NetworkState network();

@@ -42,7 +42,7 @@ public record NetworkState(
         List<Validator> validators,
         long validatorChanges,
         List<Follower> followers,
-        Optional<Standstill> standstill,
+        Optional<ChainStandstill> standstill,
         Waiting pool,
         Optional<Disk> disk,
         Optional<String> haltReason,

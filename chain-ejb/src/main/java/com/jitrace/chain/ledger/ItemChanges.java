@@ -1,7 +1,7 @@
 package com.jitrace.chain.ledger;
 
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.merkle.ItemTree;
+import com.jitrace.chain.merkle.ItemMerkleTree;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -45,7 +45,7 @@ final class ItemChanges {
     }
 
     /** Reports the values of first…last: changed ones from here, all others from the state below. */
-    void runs(int first, int last, State.ItemRuns runs, State.ItemRange below) {
+    void runs(int first, int last, LedgerState.ItemRuns runs, LedgerState.ItemRange below) {
         int at = first;
         Map.Entry<Integer, Span> before = spans.floorEntry(first);
         Map.Entry<Integer, Span> next =
@@ -65,8 +65,8 @@ final class ItemChanges {
         }
     }
 
-    ItemTree.Spans spans() {
-        ItemTree.Spans all = new ItemTree.Spans();
+    ItemMerkleTree.Spans spans() {
+        ItemMerkleTree.Spans all = new ItemMerkleTree.Spans();
         Map<CanonicalJson, String> texts = new IdentityHashMap<>();
         spans.forEach((first, span) ->
                 all.add(first, span.last(), texts.computeIfAbsent(span.value(), CanonicalJson::toString)));

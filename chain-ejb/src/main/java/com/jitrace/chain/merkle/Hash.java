@@ -79,7 +79,7 @@ public final class Hash implements Comparable<Hash> {
     }
 
     /** SHA-256 of a tag and the concatenated parts. */
-    public static Hash tagged(Tag tag, byte[]... parts) {
+    public static Hash tagged(DomainSeparationTag tag, byte[]... parts) {
         MessageDigest digest = SHA256.get();
         digest.update(tag.raw());
         for (byte[] part : parts) {

@@ -1,12 +1,12 @@
 package com.jitrace.chain.node;
 
-import com.jitrace.chain.block.Tip;
-import com.jitrace.chain.entry.Refusal;
+import com.jitrace.chain.block.ChainTip;
+import com.jitrace.chain.entry.BatchRefusal;
 import com.jitrace.chain.node.peer.PeerMessage;
 import com.jitrace.chain.node.peer.Peers;
-import com.jitrace.chain.node.propose.Outcomes;
-import com.jitrace.chain.node.propose.Pool;
-import com.jitrace.chain.signing.OpenedBatch;
+import com.jitrace.chain.node.propose.BatchOutcomeCache;
+import com.jitrace.chain.node.propose.PendingBatchPool;
+import com.jitrace.chain.signing.ParsedBatch;
 import com.jitrace.chain.signing.SignedBatch;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -23,14 +23,14 @@ final class BatchForwarder {
      * Half of what a leader stores for one author. With more on the way, the leader could run out of room for one batch and then accept a later
      * one, which would change their order.
      */
-    private static final long UNDER_WAY_BYTES_MAX = Pool.AUTHOR_BYTES_MAX / 2;
+    private static final long UNDER_WAY_BYTES_MAX = PendingBatchPool.AUTHOR_BYTES_MAX / 2;
 
     private final Node.Parts parts;
-    private final Chain chain;
-    private final Pool pool;
-    private final Outcomes outcomes;
+    private final BlockPipeline chain;
+    private final PendingBatchPool pool;
+    private final BatchOutcomeCache outcomes;
     private final BatchIntake intake;
-    private final PeerQuestions questions;
+    private final PeerQueryScheduler questions;
     private final Peers peers;
     private final InstantSource clock;
     private final String self;
@@ -45,7 +45,12 @@ final class BatchForwarder {
     private long oldestSince;
 
     BatchForwarder(
-            Node.Parts parts, Chain chain, Pool pool, Outcomes outcomes, BatchIntake intake, PeerQuestions questions) {
+            Node.Parts parts,
+            BlockPipeline chain,
+            PendingBatchPool pool,
+            BatchOutcomeCache outcomes,
+            BatchIntake intake,
+            PeerQueryScheduler questions) {
         this.parts = parts;
         this.chain = chain;
         this.pool = pool;
@@ -75,7 +80,7 @@ final class BatchForwarder {
      * leader again every second while the oldest one makes no progress.
      */
     synchronized void offerWaiting() {
-        List<OpenedBatch> waiting = pool.waiting();
+        List<ParsedBatch> waiting = pool.waiting();
         expire(waiting);
         Optional<String> leader = leader().filter(l -> !l.equals(self));
         if (!leader.equals(offeredTo)) {
@@ -88,7 +93,7 @@ final class BatchForwarder {
         long now = clock.millis();
         boolean stuck = isStuck(waiting, now);
         List<SignedBatch> due = new ArrayList<>();
-        for (OpenedBatch batch : waiting) {
+        for (ParsedBatch batch : waiting) {
             if (behind) {
                 break;
             } else if (underWay + batch.bytes() > UNDER_WAY_BYTES_MAX) {
@@ -104,18 +109,18 @@ final class BatchForwarder {
     }
 
     /** Whether the same batch has been the oldest for a second. A leader that works through a long queue has lost nothing, and has enough to do. */
-    private boolean isStuck(List<OpenedBatch> waiting, long now) {
+    private boolean isStuck(List<ParsedBatch> waiting, long now) {
         String first = waiting.isEmpty() ? "" : waiting.getFirst().batchId();
         if (!first.equals(oldest)) {
             oldest = first;
             oldestSince = now;
         }
-        return PeerQuestions.isPast(now, oldestSince, OFFER_MILLIS);
+        return PeerQueryScheduler.isPast(now, oldestSince, OFFER_MILLIS);
     }
 
     private boolean isDue(String batchId, long now, boolean stuck) {
         Long sent = offered.get(batchId);
-        if (sent != null && !(stuck && PeerQuestions.isPast(now, sent, OFFER_MILLIS))) {
+        if (sent != null && !(stuck && PeerQueryScheduler.isPast(now, sent, OFFER_MILLIS))) {
             return false;
         }
         offered.put(batchId, now);
@@ -151,9 +156,9 @@ final class BatchForwarder {
     }
 
     /** Removes batches that can no longer be included: a certified block is later than their notAfter, and they are in no block. */
-    private void expire(List<OpenedBatch> waiting) {
-        Tip tip = chain.tip();
-        for (OpenedBatch batch : waiting) {
+    private void expire(List<ParsedBatch> waiting) {
+        ChainTip tip = chain.tip();
+        for (ParsedBatch batch : waiting) {
             if (batch.header().notAfter() < tip.time()
                     && parts.state().batch(batch.batchId()).isEmpty()) {
                 chain.refusal(batch).ifPresent(refusal -> refuse(batch, refusal));
@@ -161,14 +166,14 @@ final class BatchForwarder {
         }
     }
 
-    private void refuse(OpenedBatch batch, Refusal refusal) {
+    private void refuse(ParsedBatch batch, BatchRefusal refusal) {
         outcomes.refuse(batch.batchId(), refusal, batch.header().notAfter());
         pool.remove(batch.batchId());
     }
 
     /** Accepts batches that another node forwards, and answers with the refused ones. */
     void take(String from, PeerMessage.Offer offer) {
-        Map<String, Refusal> refusals = new HashMap<>();
+        Map<String, BatchRefusal> refusals = new HashMap<>();
         for (SignedBatch batch : offer.batches()) {
             intake.offered(batch).ifPresent(refusal -> refusals.put(batch.batchId(), refusal));
         }

@@ -1,15 +1,15 @@
 package com.jitrace.chain.node;
 
-import com.jitrace.chain.entry.Limits;
-import com.jitrace.chain.entry.Reason;
-import com.jitrace.chain.entry.Refusal;
-import com.jitrace.chain.gateway.Receipt;
-import com.jitrace.chain.gateway.Submission;
+import com.jitrace.chain.entry.BatchRefusal;
+import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.entry.RefusalReason;
+import com.jitrace.chain.gateway.BatchReceipt;
+import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.ledger.Ledger;
 import com.jitrace.chain.node.peer.Peers;
-import com.jitrace.chain.node.propose.Outcomes;
-import com.jitrace.chain.node.propose.Pool;
-import com.jitrace.chain.signing.OpenedBatch;
+import com.jitrace.chain.node.propose.BatchOutcomeCache;
+import com.jitrace.chain.node.propose.PendingBatchPool;
+import com.jitrace.chain.signing.ParsedBatch;
 import com.jitrace.chain.signing.SignedBatch;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -21,14 +21,14 @@ final class BatchIntake {
 
     private final String chainId;
     private final Peers peers;
-    private final Identity identity;
+    private final NodeIdentity identity;
     private final StateStore store;
     private final InstantSource clock;
     private final Ledger ledger;
-    private final Pool pool;
-    private final Outcomes outcomes;
+    private final PendingBatchPool pool;
+    private final BatchOutcomeCache outcomes;
 
-    BatchIntake(Node.Parts parts, Ledger ledger, Pool pool, Outcomes outcomes) {
+    BatchIntake(Node.Parts parts, Ledger ledger, PendingBatchPool pool, BatchOutcomeCache outcomes) {
         this.peers = parts.peers();
         this.chainId = parts.genesis().chainId();
         this.identity = parts.identity();
@@ -40,53 +40,53 @@ final class BatchIntake {
     }
 
     /** Accepts a client's batch and returns a receipt. */
-    Submission submit(SignedBatch source) {
-        OpenedBatch.Opening opening = OpenedBatch.open(source, chainId);
-        if (opening instanceof OpenedBatch.Closed closed) {
-            return new Submission.Refused(closed.refusal());
+    BatchSubmissionResult submit(SignedBatch source) {
+        ParsedBatch.Opening opening = ParsedBatch.open(source, chainId);
+        if (opening instanceof ParsedBatch.Closed closed) {
+            return new BatchSubmissionResult.Refused(closed.refusal());
         }
-        OpenedBatch batch = ((OpenedBatch.Opened) opening).batch();
+        ParsedBatch batch = ((ParsedBatch.Opened) opening).batch();
         long now = clock.millis();
         if (isWaiting(batch)) {
-            return new Submission.Accepted(firstReceipt(batch, now));
+            return new BatchSubmissionResult.Accepted(firstReceipt(batch, now));
         }
-        Optional<Refusal> refusal = outcomes.refusal(batch.batchId(), now).or(() -> early(batch, now));
+        Optional<BatchRefusal> refusal = outcomes.refusal(batch.batchId(), now).or(() -> early(batch, now));
         if (refusal.isPresent()) {
             return isFinal(batch)
-                    ? new Submission.Accepted(firstReceipt(batch, now))
-                    : new Submission.Refused(refusal.get());
+                    ? new BatchSubmissionResult.Accepted(firstReceipt(batch, now))
+                    : new BatchSubmissionResult.Refused(refusal.get());
         }
-        Receipt receipt = firstReceipt(batch, now);
+        BatchReceipt receipt = firstReceipt(batch, now);
         Optional<String> full = enqueue(batch);
         if (full.isPresent()) {
-            return new Submission.Busy(RETRY_MILLIS, full.get());
+            return new BatchSubmissionResult.Busy(RETRY_MILLIS, full.get());
         }
-        return new Submission.Accepted(receipt);
+        return new BatchSubmissionResult.Accepted(receipt);
     }
 
     /**
      * Accepts a batch from another node. If this node remembers a refusal, it reports and then forgets it, so that the other node can offer the
      * batch again after those on which it depends.
      */
-    Optional<Refusal> offered(SignedBatch source) {
+    Optional<BatchRefusal> offered(SignedBatch source) {
         if (pool.opened(source).isPresent()) {
             // Under load each batch is offered several times; reading it again would add to that load.
             return Optional.empty();
         }
-        OpenedBatch.Opening opening = OpenedBatch.open(source, chainId);
-        if (opening instanceof OpenedBatch.Closed closed) {
+        ParsedBatch.Opening opening = ParsedBatch.open(source, chainId);
+        if (opening instanceof ParsedBatch.Closed closed) {
             return Optional.of(closed.refusal());
         }
-        OpenedBatch batch = ((OpenedBatch.Opened) opening).batch();
+        ParsedBatch batch = ((ParsedBatch.Opened) opening).batch();
         long now = clock.millis();
         if (isWaiting(batch)) {
             return Optional.empty();
         }
-        Optional<Refusal> remembered = outcomes.refusal(batch.batchId(), now);
+        Optional<BatchRefusal> remembered = outcomes.refusal(batch.batchId(), now);
         if (remembered.isPresent()) {
             outcomes.forget(batch.batchId());
         }
-        Optional<Refusal> refusal = remembered.or(() -> early(batch, now));
+        Optional<BatchRefusal> refusal = remembered.or(() -> early(batch, now));
         if (refusal.isEmpty()) {
             // If the pool is full, the other node keeps the batch and offers it again.
             enqueue(batch);
@@ -98,7 +98,7 @@ final class BatchIntake {
      * Returns why there is no room. A final batch is taken out again, because no later block would do that. The store is asked last, since the
      * batch may have become final while it was checked.
      */
-    private Optional<String> enqueue(OpenedBatch batch) {
+    private Optional<String> enqueue(ParsedBatch batch) {
         Optional<String> full = pool.offer(batch);
         if (isFinal(batch)) {
             pool.remove(batch.batchId());
@@ -107,16 +107,16 @@ final class BatchIntake {
         return full;
     }
 
-    private boolean isWaiting(OpenedBatch batch) {
+    private boolean isWaiting(ParsedBatch batch) {
         return pool.get(batch.batchId()).isPresent();
     }
 
-    private boolean isFinal(OpenedBatch batch) {
+    private boolean isFinal(ParsedBatch batch) {
         return store.batch(batch.batchId()).isPresent();
     }
 
     /** Repeated submissions get the first receipt; receipts are not stored, so a restart leads to a new one. */
-    private Receipt firstReceipt(OpenedBatch batch, long now) {
+    private BatchReceipt firstReceipt(ParsedBatch batch, long now) {
         return outcomes.receipt(batch.batchId())
                 .orElseGet(() -> outcomes.remember(
                         identity.receipt(batch.batchId(), batch.header().notAfter(), now)));
@@ -126,12 +126,12 @@ final class BatchIntake {
      * Refuses only what no later block could accept. An unknown key may still be introduced by a waiting batch, or by a block that has not arrived
      * here; then the block decides, because a batch that is final elsewhere must not be refused here.
      */
-    private Optional<Refusal> early(OpenedBatch batch, long now) {
+    private Optional<BatchRefusal> early(ParsedBatch batch, long now) {
         long notAfter = batch.header().notAfter();
         if (notAfter < now - CLOCK_TOLERANCE_MILLIS) {
-            return Optional.of(new Refusal(Reason.EXPIRED, -1, "notAfter has passed"));
-        } else if (notAfter > now + Limits.BATCH_TTL_MILLIS_MAX + CLOCK_TOLERANCE_MILLIS) {
-            return Optional.of(new Refusal(Reason.TTL, -1, "notAfter lies more than ten minutes ahead"));
+            return Optional.of(new BatchRefusal(RefusalReason.EXPIRED, -1, "notAfter has passed"));
+        } else if (notAfter > now + ChainLimits.BATCH_TTL_MILLIS_MAX + CLOCK_TOLERANCE_MILLIS) {
+            return Optional.of(new BatchRefusal(RefusalReason.TTL, -1, "notAfter lies more than ten minutes ahead"));
         }
         boolean quiet = pool.isEmpty();
         Ledger.KeyAnswer answer = ledger.keyOf(batch, store.state(), now);
@@ -143,7 +143,7 @@ final class BatchIntake {
         if (answer instanceof Ledger.KeyFound found) {
             return batch.signedBy(found.key())
                     ? Optional.empty()
-                    : Optional.of(new Refusal(Reason.SIGNATURE, -1, "the signature does not verify"));
+                    : Optional.of(new BatchRefusal(RefusalReason.SIGNATURE, -1, "the signature does not verify"));
         }
         return quiet && peers.names().isEmpty()
                 ? Optional.of(((Ledger.KeyRefused) answer).refusal())

@@ -1,11 +1,11 @@
 package com.jitrace.chain.node;
 
-import com.jitrace.chain.block.Executed;
+import com.jitrace.chain.block.ExecutedBlock;
 import com.jitrace.chain.checkpoint.CheckpointText;
 import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.node.peer.PeerMessage;
-import com.jitrace.chain.node.propose.Proposal;
-import com.jitrace.chain.validator.Votes;
+import com.jitrace.chain.node.propose.BlockProposal;
+import com.jitrace.chain.validator.VoteTracker;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -21,9 +21,9 @@ final class BlockComparison {
     private static final int KEPT_OF_EACH = 4;
 
     /** An ordered, valid block that this node has not voted for yet. */
-    record Held(Proposal proposal, Executed block, CheckpointText text) {}
+    record Held(BlockProposal proposal, ExecutedBlock block, CheckpointText text) {}
 
-    private record Own(Proposal proposal, PeerMessage.Received message) {}
+    private record Own(BlockProposal proposal, PeerMessage.Received message) {}
 
     private final String self;
     private final Map<String, Deque<PeerMessage.Received>> others = new HashMap<>();
@@ -35,7 +35,7 @@ final class BlockComparison {
     }
 
     /** Stands by this proposal if it is the first of its term for the next height. Returns whether it is. */
-    synchronized boolean receive(Proposal next) {
+    synchronized boolean receive(BlockProposal next) {
         if (at(next.height()).filter(o -> o.proposal().term() >= next.term()).isPresent()) {
             return false;
         }
@@ -50,12 +50,12 @@ final class BlockComparison {
     }
 
     /** The proposal that this node stands by. */
-    synchronized Optional<Proposal> first(long term, long height) {
+    synchronized Optional<BlockProposal> first(long term, long height) {
         return at(height).map(Own::proposal).filter(p -> p.term() == term);
     }
 
     /** Whether the same leader has proposed another block for this height before. */
-    boolean isSecond(Proposal proposal) {
+    boolean isSecond(BlockProposal proposal) {
         return first(proposal.term(), proposal.height())
                 .filter(p -> !p.hasBodyOf(proposal))
                 .isPresent();
@@ -97,7 +97,7 @@ final class BlockComparison {
     }
 
     /** The held block, if a quorum got it from the leader of this term or has voted for it. */
-    synchronized Optional<Held> confirmed(long term, ValidatorSet set, Votes votes) {
+    synchronized Optional<Held> confirmed(long term, ValidatorSet set, VoteTracker votes) {
         if (own.isEmpty() || held.isEmpty()) {
             return Optional.empty();
         }

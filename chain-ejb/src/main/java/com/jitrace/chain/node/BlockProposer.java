@@ -1,15 +1,15 @@
 package com.jitrace.chain.node;
 
 import com.jitrace.chain.block.BlockBuilder;
-import com.jitrace.chain.block.Executed;
-import com.jitrace.chain.block.Tip;
-import com.jitrace.chain.entry.Refusal;
-import com.jitrace.chain.ledger.InForce;
+import com.jitrace.chain.block.ChainTip;
+import com.jitrace.chain.block.ExecutedBlock;
+import com.jitrace.chain.entry.BatchRefusal;
+import com.jitrace.chain.ledger.ActiveValidators;
 import com.jitrace.chain.ledger.Ledger;
-import com.jitrace.chain.node.propose.Ordering;
-import com.jitrace.chain.node.propose.Outcomes;
-import com.jitrace.chain.node.propose.Pool;
-import com.jitrace.chain.signing.OpenedBatch;
+import com.jitrace.chain.node.propose.BatchOutcomeCache;
+import com.jitrace.chain.node.propose.BlockOrdering;
+import com.jitrace.chain.node.propose.PendingBatchPool;
+import com.jitrace.chain.signing.ParsedBatch;
 import java.lang.System.Logger.Level;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -32,16 +32,16 @@ final class BlockProposer implements Runnable {
 
     private static final long CLOCK_MILLIS_MAX = 2_000;
 
-    private final Chain chain;
-    private final Pool pool;
-    private final Outcomes outcomes;
-    private final Ordering ordering;
+    private final BlockPipeline chain;
+    private final PendingBatchPool pool;
+    private final BatchOutcomeCache outcomes;
+    private final BlockOrdering ordering;
     private final StateStore store;
     private final Ledger ledger;
     private final String proposer;
     private final InstantSource clock;
     private final PeerSync peers;
-    private final VoteSearch votes;
+    private final PeerVoteCollector votes;
     private Optional<Long> ledTerm = Optional.empty();
     private long proposedAt = Long.MIN_VALUE / 2;
     /** How often the present block was proposed again in this term. */
@@ -49,7 +49,13 @@ final class BlockProposer implements Runnable {
 
     private int searches;
 
-    BlockProposer(Node.Parts parts, Chain chain, Pool pool, Outcomes outcomes, Ledger ledger, PeerSync peers) {
+    BlockProposer(
+            Node.Parts parts,
+            BlockPipeline chain,
+            PendingBatchPool pool,
+            BatchOutcomeCache outcomes,
+            Ledger ledger,
+            PeerSync peers) {
         this.peers = peers;
         this.votes = peers.votes();
         this.chain = chain;
@@ -178,12 +184,12 @@ final class BlockProposer implements Runnable {
             }
             return true;
         }
-        VoteSearch.Search search = votes.search(searches < PATIENT_SEARCHES_MAX);
-        if (search == VoteSearch.Search.NOBODY_VOTED) {
+        PeerVoteCollector.Search search = votes.search(searches < PATIENT_SEARCHES_MAX);
+        if (search == PeerVoteCollector.Search.NOBODY_VOTED) {
             searches = SEARCHES_MAX;
             return false;
         }
-        searches += search == VoteSearch.Search.ASKED ? 1 : 0;
+        searches += search == PeerVoteCollector.Search.ASKED ? 1 : 0;
         return true;
     }
 
@@ -202,7 +208,7 @@ final class BlockProposer implements Runnable {
     }
 
     private boolean produced() throws InterruptedException {
-        Tip parent = chain.tip();
+        ChainTip parent = chain.tip();
         long now = clock.millis();
         long time = Math.max(now, parent.time() + 1);
         if (time > now + AHEAD_MILLIS_MAX) {
@@ -214,15 +220,15 @@ final class BlockProposer implements Runnable {
         if (draft.isEmpty() && !heartbeat) {
             return false;
         }
-        InForce inForce = ledger.named(store.state(), parent.height() + 1);
-        Executed block =
+        ActiveValidators inForce = ledger.named(store.state(), parent.height() + 1);
+        ExecutedBlock block =
                 draft.close(inForce.epoch(), proposer, inForce.set().hash().hex());
         chain.candidate(block);
         return proposed(block.body());
     }
 
     private void fill(BlockBuilder draft) {
-        for (OpenedBatch batch : pool.candidates()) {
+        for (ParsedBatch batch : pool.candidates()) {
             BlockBuilder.Addition addition = draft.add(batch);
             if (addition instanceof BlockBuilder.Full) {
                 return;
@@ -233,7 +239,7 @@ final class BlockProposer implements Runnable {
     }
 
     /** The ledger also rejects a batch that is final already, for its used nonce or its age. That is no refusal. */
-    private void drop(OpenedBatch batch, Refusal refusal) {
+    private void drop(ParsedBatch batch, BatchRefusal refusal) {
         if (store.batch(batch.batchId()).isEmpty()) {
             outcomes.refuse(batch.batchId(), refusal, batch.header().notAfter());
         }

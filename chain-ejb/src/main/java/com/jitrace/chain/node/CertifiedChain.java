@@ -2,21 +2,21 @@ package com.jitrace.chain.node;
 
 import com.jitrace.chain.block.BlockBuilder;
 import com.jitrace.chain.block.BlockValidation;
-import com.jitrace.chain.block.Executed;
-import com.jitrace.chain.block.Tip;
-import com.jitrace.chain.checkpoint.Certificate;
+import com.jitrace.chain.block.ChainTip;
+import com.jitrace.chain.block.ExecutedBlock;
+import com.jitrace.chain.checkpoint.CheckpointCertificate;
 import com.jitrace.chain.checkpoint.CheckpointText;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.ValidatorSet;
-import com.jitrace.chain.entry.Refusal;
+import com.jitrace.chain.entry.BatchRefusal;
 import com.jitrace.chain.epoch.EpochDocument;
-import com.jitrace.chain.ledger.InForce;
+import com.jitrace.chain.ledger.ActiveValidators;
 import com.jitrace.chain.ledger.Ledger;
-import com.jitrace.chain.ledger.Overlay;
-import com.jitrace.chain.node.propose.OrderedBody;
-import com.jitrace.chain.signing.OpenedBatch;
+import com.jitrace.chain.ledger.StateOverlay;
+import com.jitrace.chain.node.propose.OrderedBlockBody;
+import com.jitrace.chain.signing.ParsedBatch;
 import com.jitrace.chain.signing.SignedBatch;
-import com.jitrace.chain.validator.Watermark;
+import com.jitrace.chain.validator.SigningWatermark;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.Arrays;
@@ -26,28 +26,28 @@ import java.util.function.Function;
 
 /**
  * The certified blocks on this node and the state after them. They are replayed at the start, then extended block by block and never changed. It is
- * used under the lock of {@link Chain}; tip and validators may be read without the lock.
+ * used under the lock of {@link BlockPipeline}; tip and validators may be read without the lock.
  */
 final class CertifiedChain {
     private static final System.Logger LOG = System.getLogger(CertifiedChain.class.getName());
 
     private final Genesis genesis;
     private final StartupCheck belongings;
-    private final Blocks blocks;
+    private final BlockStore blocks;
     private final StateStore store;
     private final Ledger ledger;
     private final BlockValidation succession;
-    private final Function<SignedBatch, Optional<OpenedBatch>> known;
-    private volatile Tip tip;
+    private final Function<SignedBatch, Optional<ParsedBatch>> known;
+    private volatile ChainTip tip;
     private volatile Optional<Voting> voting = Optional.empty();
     private Optional<String> last = Optional.empty();
-    private Optional<Executed> candidate = Optional.empty();
+    private Optional<ExecutedBlock> candidate = Optional.empty();
 
     /** The validators for one height; every batch and every vote needs them. */
-    private record Voting(long height, InForce inForce) {}
+    private record Voting(long height, ActiveValidators inForce) {}
 
     /** @param known returns a batch that this node has already opened and verified */
-    CertifiedChain(Archive parts, Ledger ledger, Function<SignedBatch, Optional<OpenedBatch>> known) {
+    CertifiedChain(StoredChain parts, Ledger ledger, Function<SignedBatch, Optional<ParsedBatch>> known) {
         this.genesis = parts.genesis();
         this.belongings = new StartupCheck(parts.blocks(), parts.identity());
         this.blocks = parts.blocks();
@@ -55,10 +55,10 @@ final class CertifiedChain {
         this.ledger = ledger;
         this.succession = new BlockValidation(ledger, genesis.chainId());
         this.known = known;
-        this.tip = Tip.before(genesis);
+        this.tip = ChainTip.before(genesis);
     }
 
-    Tip tip() {
+    ChainTip tip() {
         return tip;
     }
 
@@ -98,7 +98,7 @@ final class CertifiedChain {
         for (EpochDocument document : ledger.epochs().documents()) {
             boolean last = ledger.epochs().beginningAt(document.begin()).equals(Optional.of(document));
             if (last && document.begin() <= tip.height()) {
-                long epoch = OrderedBody.read(blocks.body(document.begin()))
+                long epoch = OrderedBlockBody.read(blocks.body(document.begin()))
                         .map(b -> b.header().epoch())
                         .orElse(-1L);
                 if (epoch != document.epoch()) {
@@ -159,21 +159,21 @@ final class CertifiedChain {
      * Whether a block that is no longer valid here is left over from an earlier epoch, and this node signed nothing about it in the present epoch.
      */
     boolean outdated(byte[] body) {
-        Watermark mark = blocks.watermark();
+        SigningWatermark mark = blocks.watermark();
         boolean covered = mark.epoch() >= era() && mark.height() > tip.height();
         return !covered
-                && OrderedBody.read(body)
+                && OrderedBlockBody.read(body)
                         .filter(b -> b.header().epoch() < epoch())
                         .isPresent();
     }
 
     /** A watermark which says that nothing above the tip was signed in this epoch. */
-    Watermark mark() {
-        return new Watermark(tip.height(), tip.log().size(), tip.log().root(), era(), era());
+    SigningWatermark mark() {
+        return new SigningWatermark(tip.height(), tip.log().size(), tip.log().root(), era(), era());
     }
 
     /** A certificate of this block from the validators' reports in the epoch documents. */
-    Optional<Certificate> reported(Executed block) {
+    Optional<CheckpointCertificate> reported(ExecutedBlock block) {
         return ledger.epochs()
                 .certificates()
                 .flatMap(note -> certificate(note, block).stream())
@@ -181,24 +181,24 @@ final class CertifiedChain {
     }
 
     private void beginState() throws IOException {
-        Optional<Tip> stored = store.tip();
+        Optional<ChainTip> stored = store.tip();
         if (stored.isEmpty() || !isOurs(stored.get())) {
             store.clear();
-            Overlay start = new Overlay(store.state());
+            StateOverlay start = new StateOverlay(store.state());
             Ledger.begin(start, genesis);
             start.seal();
-            store.begin(Tip.before(genesis), start);
+            store.begin(ChainTip.before(genesis), start);
         }
         tip = store.tip().orElseThrow();
     }
 
     /** Whether the stored state was derived from these blocks. */
-    private boolean isOurs(Tip stored) throws IOException {
+    private boolean isOurs(ChainTip stored) throws IOException {
         if (stored.height() == 0) {
-            return stored.equals(Tip.before(genesis));
+            return stored.equals(ChainTip.before(genesis));
         }
         return stored.height() <= blocks.certified()
-                && Certificate.parse(blocks.certificate(stored.height()))
+                && CheckpointCertificate.parse(blocks.certificate(stored.height()))
                         .filter(c -> c.checkpoint().equals(text(stored)))
                         .isPresent();
     }
@@ -210,7 +210,7 @@ final class CertifiedChain {
             if (result instanceof BlockValidation.Invalid invalid) {
                 return Optional.of("height " + height + ", leaf " + invalid.leaf() + ": " + invalid.why());
             }
-            Executed block = ((BlockValidation.Valid) result).block();
+            ExecutedBlock block = ((BlockValidation.Valid) result).block();
             if (certificate(blocks.certificate(height), block).isEmpty()) {
                 return Optional.of("height " + height + " has no valid certificate");
             }
@@ -233,13 +233,13 @@ final class CertifiedChain {
     }
 
     /** Remembers a block that this node has executed and expects to come next; the next call of {@link #successor} uses it and forgets it. */
-    void candidate(Executed block) {
+    void candidate(ExecutedBlock block) {
         candidate = Optional.of(block);
     }
 
     /** The executed block of an ordered body; empty if it is not a valid next block. */
-    Optional<Executed> successor(OrderedBody body) {
-        Optional<Executed> own = candidate.filter(c -> c.header().prev().equals(tip.blockHash())
+    Optional<ExecutedBlock> successor(OrderedBlockBody body) {
+        Optional<ExecutedBlock> own = candidate.filter(c -> c.header().prev().equals(tip.blockHash())
                 && c.header().height() == tip.height() + 1
                 && Arrays.equals(c.body(), body.bytes()));
         candidate = Optional.empty();
@@ -254,20 +254,20 @@ final class CertifiedChain {
         return Optional.of(((BlockValidation.Valid) result).block());
     }
 
-    private OpenedBatch.Opening open(List<byte[]> leaves, int at) {
+    private ParsedBatch.Opening open(List<byte[]> leaves, int at) {
         SignedBatch source = BlockValidation.batch(leaves, at);
         return known.apply(source)
-                .<OpenedBatch.Opening>map(OpenedBatch.Opened::new)
-                .orElseGet(() -> OpenedBatch.open(source, succession.chainId()));
+                .<ParsedBatch.Opening>map(ParsedBatch.Opened::new)
+                .orElseGet(() -> ParsedBatch.open(source, succession.chainId()));
     }
 
     /** Parses a certificate; empty unless it is one for this block by the validators that must sign it. */
-    Optional<Certificate> certificate(String note, Executed block) {
-        return Certificate.parse(note).filter(c -> c.checkpoint().equals(text(block.tip())) && counts(c));
+    Optional<CheckpointCertificate> certificate(String note, ExecutedBlock block) {
+        return CheckpointCertificate.parse(note).filter(c -> c.checkpoint().equals(text(block.tip())) && counts(c));
     }
 
     /** An adopted block may also have been certified before the reports, by the validators that its leaf names. */
-    private boolean counts(Certificate certificate) {
+    private boolean counts(CheckpointCertificate certificate) {
         return certificate.certifiedBy(setInForce())
                 || certificate.certifiedBy(
                         ledger.named(store.state(), tip.height() + 1).set());
@@ -277,7 +277,7 @@ final class CertifiedChain {
      * Throws if the certificate contains a signature of this node that its watermark does not know: the disk is an older image, and the node could
      * sign a contradicting block. Called before anything is written.
      */
-    void remembers(Executed block, Certificate certificate) throws IOException {
+    void remembers(ExecutedBlock block, CheckpointCertificate certificate) throws IOException {
         long height = block.header().height();
         if (belongings.forgot(height, certificate)) {
             throw new IOException("its certificate has this node's signature, but the watermark ends at height "
@@ -287,13 +287,13 @@ final class CertifiedChain {
     }
 
     /** Makes a block the tip whose leaves are durable. */
-    void settle(Executed block, Certificate certificate) throws IOException {
+    void settle(ExecutedBlock block, CheckpointCertificate certificate) throws IOException {
         blocks.certify(certificate.note());
         last = Optional.of(certificate.note());
         take(block);
     }
 
-    private void take(Executed block) {
+    private void take(ExecutedBlock block) {
         store.commit(block);
         tip = block.tip();
     }
@@ -303,7 +303,7 @@ final class CertifiedChain {
         return voting().set();
     }
 
-    private InForce voting() {
+    private ActiveValidators voting() {
         long next = tip.height() + 1;
         Voting known = voting.filter(v -> v.height() == next)
                 .orElseGet(() -> new Voting(next, ledger.voting(store.state(), next)));
@@ -311,7 +311,7 @@ final class CertifiedChain {
         return known.inForce();
     }
 
-    CheckpointText text(Tip of) {
+    CheckpointText text(ChainTip of) {
         return of.checkpoint(genesis.origin());
     }
 
@@ -320,7 +320,7 @@ final class CertifiedChain {
      *
      * @param now milliseconds UTC
      */
-    Optional<Refusal> refusal(OpenedBatch batch, long now) {
+    Optional<BatchRefusal> refusal(ParsedBatch batch, long now) {
         BlockBuilder draft = new BlockBuilder(ledger, tip, store.state(), Math.max(now, tip.time() + 1));
         return draft.add(batch) instanceof BlockBuilder.Rejected rejected
                 ? Optional.of(rejected.refusal())

@@ -1,9 +1,9 @@
 package com.jitrace.chain.node;
 
-import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Evidence;
-import com.jitrace.chain.entry.Malformed;
+import com.jitrace.chain.entry.EquivocationStatement;
+import com.jitrace.chain.entry.MalformedStatementException;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.validator.Equivocation;
 import java.io.IOException;
@@ -36,9 +36,10 @@ final class EquivocationStore {
     private void read(String name, byte[] content) {
         try {
             CanonicalJson body = CanonicalJson.parse(content);
-            Vkey vkey = Vkey.parse(body.text("vkey")).orElseThrow(() -> Malformed.form("vkey"));
+            VerificationKey vkey = VerificationKey.parse(body.text("vkey"))
+                    .orElseThrow(() -> MalformedStatementException.form("vkey"));
             known.put(vkey.text(), new Equivocation(vkey, note(body, "first"), note(body, "second")));
-        } catch (Malformed | IllegalStateException e) {
+        } catch (MalformedStatementException | IllegalStateException e) {
             LOG.log(Level.ERROR, "what was kept as " + name + " is no evidence: " + e.getMessage());
         }
     }
@@ -47,7 +48,7 @@ final class EquivocationStore {
         return body.get(exhibit)
                 .filter(CanonicalJson.class::isInstance)
                 .map(o -> ((CanonicalJson) o).text("note"))
-                .orElseThrow(() -> Malformed.form(exhibit));
+                .orElseThrow(() -> MalformedStatementException.form(exhibit));
     }
 
     /**
@@ -62,7 +63,7 @@ final class EquivocationStore {
         try {
             store.keep(
                     Hash.over(vkey.getBytes(StandardCharsets.UTF_8)).hex(),
-                    new Evidence(vkey, exhibit(lie.first()), exhibit(lie.second()))
+                    new EquivocationStatement(vkey, exhibit(lie.first()), exhibit(lie.second()))
                             .body()
                             .canonical());
         } catch (IOException e) {
@@ -70,8 +71,8 @@ final class EquivocationStore {
         }
     }
 
-    private static Evidence.Exhibit exhibit(String note) {
-        return new Evidence.Exhibit(note, Optional.empty());
+    private static EquivocationStatement.Exhibit exhibit(String note) {
+        return new EquivocationStatement.Exhibit(note, Optional.empty());
     }
 
     List<Equivocation> all() {

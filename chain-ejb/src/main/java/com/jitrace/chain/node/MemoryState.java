@@ -1,15 +1,15 @@
 package com.jitrace.chain.node;
 
-import com.jitrace.chain.block.Executed;
-import com.jitrace.chain.block.Tip;
+import com.jitrace.chain.block.ChainTip;
+import com.jitrace.chain.block.ExecutedBlock;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Limits;
-import com.jitrace.chain.ledger.Overlay;
-import com.jitrace.chain.ledger.State;
+import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.ledger.LedgerState;
+import com.jitrace.chain.ledger.StateOverlay;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.ItemTree;
-import com.jitrace.chain.merkle.StateTree;
-import com.jitrace.chain.merkle.Tiles;
+import com.jitrace.chain.merkle.ItemMerkleTree;
+import com.jitrace.chain.merkle.MerkleTiles;
+import com.jitrace.chain.merkle.StateMerkleTree;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -27,17 +27,17 @@ public final class MemoryState implements StateStore {
     private final Map<String, BatchPlace> batches = new HashMap<>();
     private final Map<TilePlace, Hash> tiles = new HashMap<>();
     private Contents contents = new Contents();
-    private Optional<Tip> tip = Optional.empty();
+    private Optional<ChainTip> tip = Optional.empty();
 
-    private static final class Contents implements State {
+    private static final class Contents implements LedgerState {
         private final Map<String, CanonicalJson> values = new ConcurrentHashMap<>();
-        private final Map<StateTree.Place, StateTree.Node> nodes = new ConcurrentHashMap<>();
-        private final Map<ItemTree.Place, ItemTree.Node> items = new ConcurrentHashMap<>();
-        private final Map<Overlay.Nonce, Long> nonces = new ConcurrentHashMap<>();
+        private final Map<StateMerkleTree.Place, StateMerkleTree.Node> nodes = new ConcurrentHashMap<>();
+        private final Map<ItemMerkleTree.Place, ItemMerkleTree.Node> items = new ConcurrentHashMap<>();
+        private final Map<StateOverlay.Nonce, Long> nonces = new ConcurrentHashMap<>();
         private final Map<String, CanonicalJson> pasts = new ConcurrentHashMap<>();
         private final Deque<String> pastsByAge = new ArrayDeque<>();
 
-        private final Queue<Map.Entry<Overlay.Nonce, Long>> noncesByEnd =
+        private final Queue<Map.Entry<StateOverlay.Nonce, Long>> noncesByEnd =
                 new PriorityQueue<>(Map.Entry.comparingByValue());
 
         private Contents copy() {
@@ -48,7 +48,7 @@ public final class MemoryState implements StateStore {
             return copy;
         }
 
-        private void take(Overlay changes) {
+        private void take(StateOverlay changes) {
             values.putAll(changes.values());
             nodes.putAll(changes.nodes());
             items.putAll(changes.items());
@@ -60,7 +60,7 @@ public final class MemoryState implements StateStore {
 
         private void forgetNoncesBefore(long time) {
             while (!noncesByEnd.isEmpty() && noncesByEnd.element().getValue() < time) {
-                Map.Entry<Overlay.Nonce, Long> ended = noncesByEnd.remove();
+                Map.Entry<StateOverlay.Nonce, Long> ended = noncesByEnd.remove();
                 nonces.remove(ended.getKey(), ended.getValue());
             }
         }
@@ -85,32 +85,32 @@ public final class MemoryState implements StateStore {
 
         @Override
         public Optional<Long> nonce(String author, String nonce) {
-            return Optional.ofNullable(nonces.get(new Overlay.Nonce(author, nonce)));
+            return Optional.ofNullable(nonces.get(new StateOverlay.Nonce(author, nonce)));
         }
 
         @Override
-        public Optional<StateTree.Node> node(StateTree.Place place) {
+        public Optional<StateMerkleTree.Node> node(StateMerkleTree.Place place) {
             return Optional.ofNullable(nodes.get(place));
         }
 
         @Override
-        public ItemTree.Node node(ItemTree.Place place) {
+        public ItemMerkleTree.Node node(ItemMerkleTree.Place place) {
             return Objects.requireNonNull(items.get(place), place::toString);
         }
     }
 
     @Override
-    public synchronized Optional<Tip> tip() {
+    public synchronized Optional<ChainTip> tip() {
         return tip;
     }
 
     @Override
-    public State state() {
+    public LedgerState state() {
         return contents;
     }
 
     @Override
-    public Tiles.Source tiles() {
+    public MerkleTiles.Source tiles() {
         return this::tile;
     }
 
@@ -119,16 +119,16 @@ public final class MemoryState implements StateStore {
     }
 
     @Override
-    public synchronized void begin(Tip first, Overlay genesis) {
+    public synchronized void begin(ChainTip first, StateOverlay genesis) {
         contents.take(genesis);
         tip = Optional.of(first);
     }
 
     @Override
-    public synchronized void commit(Executed block) {
+    public synchronized void commit(ExecutedBlock block) {
         contents.take(block.changes());
         contents.forgetNoncesBefore(block.header().time());
-        contents.forgetPastsBefore(block.header().time() - Limits.CORRECTION_AGE_MILLIS_MAX);
+        contents.forgetPastsBefore(block.header().time() - ChainLimits.CORRECTION_AGE_MILLIS_MAX);
         block.tileHashes().forEach(t -> tiles.put(new TilePlace(t.level(), t.index()), t.hash()));
         block.batches()
                 .forEach(b -> batches.put(
@@ -150,7 +150,7 @@ public final class MemoryState implements StateStore {
         Contents copy = contents.copy();
         return new Snapshot() {
             @Override
-            public State state() {
+            public LedgerState state() {
                 return copy;
             }
 

@@ -1,31 +1,31 @@
 package com.jitrace.chain.node;
 
 import com.jitrace.chain.block.BlockBody;
-import com.jitrace.chain.block.Executed;
-import com.jitrace.chain.block.Tip;
+import com.jitrace.chain.block.ChainTip;
+import com.jitrace.chain.block.ExecutedBlock;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.ValidatorSet;
+import com.jitrace.chain.entry.BatchRefusal;
 import com.jitrace.chain.entry.BlockHeader;
-import com.jitrace.chain.entry.Refusal;
-import com.jitrace.chain.epoch.Epochs;
-import com.jitrace.chain.epoch.Succession;
+import com.jitrace.chain.epoch.EpochDocuments;
+import com.jitrace.chain.epoch.ValidatorSuccession;
+import com.jitrace.chain.gateway.BatchOutcome;
+import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.gateway.ChainGateway;
+import com.jitrace.chain.gateway.ChainHead;
+import com.jitrace.chain.gateway.ChainStandstill;
 import com.jitrace.chain.gateway.EntryProof;
-import com.jitrace.chain.gateway.Head;
 import com.jitrace.chain.gateway.NetworkState;
-import com.jitrace.chain.gateway.Outcome;
-import com.jitrace.chain.gateway.Standstill;
 import com.jitrace.chain.gateway.StateProof;
-import com.jitrace.chain.gateway.Submission;
 import com.jitrace.chain.ledger.Ledger;
-import com.jitrace.chain.merkle.Tiles;
+import com.jitrace.chain.merkle.MerkleTiles;
 import com.jitrace.chain.node.peer.PeerMessage;
 import com.jitrace.chain.node.peer.Peers;
-import com.jitrace.chain.node.propose.Ordering;
-import com.jitrace.chain.node.propose.Outcomes;
-import com.jitrace.chain.node.propose.Pool;
-import com.jitrace.chain.signing.OpenedBatch;
+import com.jitrace.chain.node.propose.BatchOutcomeCache;
+import com.jitrace.chain.node.propose.BlockOrdering;
+import com.jitrace.chain.node.propose.PendingBatchPool;
+import com.jitrace.chain.signing.ParsedBatch;
 import com.jitrace.chain.signing.SignedBatch;
 import com.jitrace.chain.validator.Equivocation;
 import java.io.IOException;
@@ -47,37 +47,37 @@ public final class Node implements ChainGateway, AutoCloseable {
 
     public record Parts(
             Genesis genesis,
-            Identity identity,
-            Blocks blocks,
+            NodeIdentity identity,
+            BlockStore blocks,
             StateStore state,
-            Ordering ordering,
+            BlockOrdering ordering,
             Peers peers,
             InstantSource clock,
-            Epochs epochs,
+            EpochDocuments epochs,
             EvidenceStore evidence) {
-        Archive archive() {
-            return new Archive(genesis, epochs, identity, blocks, state);
+        StoredChain archive() {
+            return new StoredChain(genesis, epochs, identity, blocks, state);
         }
 
         /** For a chain without epoch documents. */
         public Parts(
                 Genesis genesis,
-                Identity identity,
-                Blocks blocks,
+                NodeIdentity identity,
+                BlockStore blocks,
                 StateStore state,
-                Ordering ordering,
+                BlockOrdering ordering,
                 Peers peers,
                 InstantSource clock) {
-            this(genesis, identity, blocks, state, ordering, peers, clock, Epochs.NONE, EvidenceStore.memory());
+            this(genesis, identity, blocks, state, ordering, peers, clock, EpochDocuments.NONE, EvidenceStore.memory());
         }
 
         /** For a node without peers. */
         public Parts(
                 Genesis genesis,
-                Identity identity,
-                Blocks blocks,
+                NodeIdentity identity,
+                BlockStore blocks,
                 StateStore state,
-                Ordering ordering,
+                BlockOrdering ordering,
                 InstantSource clock) {
             this(genesis, identity, blocks, state, ordering, Peers.none(), clock);
         }
@@ -85,16 +85,16 @@ public final class Node implements ChainGateway, AutoCloseable {
 
     private final Parts parts;
     private final Ledger ledger;
-    private final Pool pool = new Pool();
-    private final Outcomes outcomes = new Outcomes();
-    private final Chain chain;
-    private final Publication publication;
+    private final PendingBatchPool pool = new PendingBatchPool();
+    private final BatchOutcomeCache outcomes = new BatchOutcomeCache();
+    private final BlockPipeline chain;
+    private final CheckpointPublisher publication;
     private final ValidatorHistory history;
     private final BatchIntake intake;
     private final PeerSync peers;
     private final BlockProposer proposer;
     private final FinalityLatency lags;
-    private final Overview overview;
+    private final NetworkStateBuilder overview;
     private final List<Thread> threads;
     private final AtomicBoolean validating = new AtomicBoolean();
     private final EquivocationStore equivocations;
@@ -103,27 +103,27 @@ public final class Node implements ChainGateway, AutoCloseable {
         this.parts = parts;
         this.lags = new FinalityLatency(parts.clock().millis());
         this.equivocations = new EquivocationStore(parts.evidence());
-        this.ledger = new Ledger(OpenedBatch::signedBy, parts.epochs());
-        this.chain = new Chain(parts, ledger, pool::opened, new Watch());
-        this.publication = new Publication(chain, parts);
+        this.ledger = new Ledger(ParsedBatch::signedBy, parts.epochs());
+        this.chain = new BlockPipeline(parts, ledger, pool::opened, new Watch());
+        this.publication = new CheckpointPublisher(chain, parts);
         this.history = new ValidatorHistory(height -> blocks(height, 1).getFirst(), parts.state()::tiles);
         this.intake = new BatchIntake(parts, ledger, pool, outcomes);
         this.peers = new PeerSync(parts, chain, pool, outcomes, intake);
-        this.overview = new Overview(parts, chain, pool, peers, publication, lags);
+        this.overview = new NetworkStateBuilder(parts, chain, pool, peers, publication, lags);
         this.proposer = new BlockProposer(parts, chain, pool, outcomes, ledger, peers);
         this.threads = List.of(new Thread(proposer, "jitrace-proposer"), new Thread(peers, "jitrace-peers"));
         threads.forEach(t -> t.setDaemon(true));
     }
 
     /** The chain calls this while it holds its lock. */
-    private final class Watch implements Chain.Watcher {
+    private final class Watch implements BlockPipeline.Watcher {
         @Override
         public void moved() {
             peers.tell();
         }
 
         @Override
-        public void certified(Executed block) {
+        public void certified(ExecutedBlock block) {
             lags.certified(block.header().time(), parts.clock().millis());
             block.batches().forEach(b -> pool.remove(b.batchId()));
             peers.leader().certified(block);
@@ -162,16 +162,16 @@ public final class Node implements ChainGateway, AutoCloseable {
         return node;
     }
 
-    private void begin(Ordering.Consumer taking) {
+    private void begin(BlockOrdering.Consumer taking) {
         chain.recover();
         validating.set(parts.state().tip().isPresent() && chain.member());
         parts.peers().start(peers);
         if (!chain.alone()) {
             peers.votes().beginRound();
         }
-        parts.ordering().start(new Ordering.Consumer() {
+        parts.ordering().start(new BlockOrdering.Consumer() {
             @Override
-            public Ordering.Taking ordered(long term, byte[] body) {
+            public BlockOrdering.Taking ordered(long term, byte[] body) {
                 return taking.ordered(term, body);
             }
 
@@ -210,8 +210,8 @@ public final class Node implements ChainGateway, AutoCloseable {
     }
 
     @Override
-    public Succession succession() {
-        return new Succession(
+    public ValidatorSuccession succession() {
+        return new ValidatorSuccession(
                 parts.epochs().documents(),
                 checkpoint()
                         .map(last -> history.upTo(BlockHeader.parse(last.leaf())))
@@ -219,30 +219,30 @@ public final class Node implements ChainGateway, AutoCloseable {
     }
 
     /** The operators' documents that are installed on this node. */
-    public Epochs epochs() {
+    public EpochDocuments epochs() {
         return parts.epochs();
     }
 
     @Override
-    public Submission submit(SignedBatch source) {
+    public BatchSubmissionResult submit(SignedBatch source) {
         Optional<String> haltReason = chain.haltReason();
         if (haltReason.isPresent()) {
-            return new Submission.Busy(BatchIntake.RETRY_MILLIS * 10, "halted: " + haltReason.get());
+            return new BatchSubmissionResult.Busy(BatchIntake.RETRY_MILLIS * 10, "halted: " + haltReason.get());
         }
-        Optional<Standstill> stalled = stalled();
+        Optional<ChainStandstill> stalled = stalled();
         if (stalled.isPresent()) {
-            return new Submission.Busy(
+            return new BatchSubmissionResult.Busy(
                     BatchIntake.RETRY_MILLIS * 5, stalled.get().sentence());
         }
-        Submission answer = intake.submit(source);
-        if (answer instanceof Submission.Accepted accepted) {
+        BatchSubmissionResult answer = intake.submit(source);
+        if (answer instanceof BatchSubmissionResult.Accepted accepted) {
             peers.batches().offer(accepted.receipt().batchId(), source);
         }
         return answer;
     }
 
     /** Why no block can become final at present, as far as this node can tell. */
-    private Optional<Standstill> stalled() {
+    private Optional<ChainStandstill> stalled() {
         if (chain.alone()) {
             return Optional.empty();
         }
@@ -250,41 +250,41 @@ public final class Node implements ChainGateway, AutoCloseable {
         int present = peers.present();
         return present >= set.quorum()
                 ? Optional.empty()
-                : Optional.of(
-                        new Standstill.TooFewHeard(present, set.validators().size(), set.quorum()));
+                : Optional.of(new ChainStandstill.TooFewHeard(
+                        present, set.validators().size(), set.quorum()));
     }
 
     @Override
-    public Outcome outcome(String batchId) {
+    public BatchOutcome outcome(String batchId) {
         boolean waiting = pool.get(batchId).isPresent();
         Optional<StateStore.BatchPlace> place = parts.state().batch(batchId);
         if (place.isPresent()) {
             // The index is written shortly before the tip moves: a client that reads "final" must also find the
             // block.
             return place.get().height() <= chain.shown().height()
-                    ? new Outcome.Final(
+                    ? new BatchOutcome.Final(
                             place.get().height(),
                             place.get().firstIndex(),
                             place.get().time())
-                    : new Outcome.Waiting();
+                    : new BatchOutcome.Waiting();
         }
-        Optional<Refusal> refusal = outcomes.refusal(batchId, parts.clock().millis());
+        Optional<BatchRefusal> refusal = outcomes.refusal(batchId, parts.clock().millis());
         if (refusal.isPresent()) {
-            return new Outcome.Refused(refusal.get());
+            return new BatchOutcome.Refused(refusal.get());
         }
-        return waiting ? new Outcome.Waiting() : new Outcome.Unknown();
+        return waiting ? new BatchOutcome.Waiting() : new BatchOutcome.Unknown();
     }
 
     @Override
-    public Head head() {
-        Tip tip = chain.shown();
-        return new Head(tip.height(), tip.log().size(), Math.max(0, tip.time()), chain.haltReason());
+    public ChainHead head() {
+        ChainTip tip = chain.shown();
+        return new ChainHead(tip.height(), tip.log().size(), Math.max(0, tip.time()), chain.haltReason());
     }
 
     @Override
-    public Optional<Standstill> standstill() {
+    public Optional<ChainStandstill> standstill() {
         return chain.haltReason()
-                .<Standstill>map(why -> new Standstill.Halted(chain.alone()))
+                .<ChainStandstill>map(why -> new ChainStandstill.Halted(chain.alone()))
                 .or(this::stalled);
     }
 
@@ -350,12 +350,12 @@ public final class Node implements ChainGateway, AutoCloseable {
     }
 
     /** The hashes of the log's tiles, up to the last certified block. Not thread-safe. */
-    public Tiles.Source tiles() {
+    public MerkleTiles.Source tiles() {
         return parts.state().tiles();
     }
 
-    /** This node's name and keys; {@link Identity#receiptVkey} verifies its receipts. */
-    public Identity identity() {
+    /** This node's name and keys; {@link NodeIdentity#receiptVkey} verifies its receipts. */
+    public NodeIdentity identity() {
         return parts.identity();
     }
 

@@ -4,8 +4,8 @@ import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.node.peer.PeerMessage;
 import com.jitrace.chain.node.peer.PeerStates;
 import com.jitrace.chain.node.peer.Peers;
-import com.jitrace.chain.node.propose.Outcomes;
-import com.jitrace.chain.node.propose.Pool;
+import com.jitrace.chain.node.propose.BatchOutcomeCache;
+import com.jitrace.chain.node.propose.PendingBatchPool;
 import com.jitrace.chain.validator.Vote;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,18 +27,18 @@ final class PeerSync implements Runnable, Peers.Listener {
     private static final int BLOCKS_BYTES_MAX = 4 << 20;
 
     private final Node.Parts parts;
-    private final Chain chain;
+    private final BlockPipeline chain;
     private final Peers peers;
     private final InstantSource clock;
     private final String self;
     private final PeerStates states = new PeerStates();
-    private final PeerQuestions questions;
+    private final PeerQueryScheduler questions;
     private final BatchForwarder batches;
-    private final VoteSearch votes;
+    private final PeerVoteCollector votes;
     private final ShunnedLeaders shunned;
-    private final LeaderWatch leader;
+    private final FaultyLeaderDetector leader;
     private final ProposalIntake proposals;
-    private final BlockAdoption adoption;
+    private final BlockCatchUp adoption;
 
     private volatile long toldAt = Long.MIN_VALUE / 2;
     private long behindAt = -1;
@@ -47,26 +47,31 @@ final class PeerSync implements Runnable, Peers.Listener {
     private final AtomicInteger adopting = new AtomicInteger();
     private boolean begun;
 
-    PeerSync(Node.Parts parts, Chain chain, Pool pool, Outcomes outcomes, BatchIntake intake) {
+    PeerSync(
+            Node.Parts parts,
+            BlockPipeline chain,
+            PendingBatchPool pool,
+            BatchOutcomeCache outcomes,
+            BatchIntake intake) {
         this.parts = parts;
         this.chain = chain;
         this.peers = parts.peers();
         this.clock = parts.clock();
         this.self = parts.identity().name();
-        this.questions = new PeerQuestions(clock);
+        this.questions = new PeerQueryScheduler(clock);
         this.batches = new BatchForwarder(parts, chain, pool, outcomes, intake, questions);
-        this.votes = new VoteSearch(parts, chain, states, questions, this::tell);
+        this.votes = new PeerVoteCollector(parts, chain, states, questions, this::tell);
         this.shunned = new ShunnedLeaders(self);
-        this.leader = new LeaderWatch(parts, chain, pool, states, shunned);
+        this.leader = new FaultyLeaderDetector(parts, chain, pool, states, shunned);
         this.proposals = new ProposalIntake(parts, chain, leader::failed);
-        this.adoption = new BlockAdoption(chain, parts.blocks());
+        this.adoption = new BlockCatchUp(chain, parts.blocks());
     }
 
     ProposalIntake proposals() {
         return proposals;
     }
 
-    LeaderWatch leader() {
+    FaultyLeaderDetector leader() {
         return leader;
     }
 
@@ -78,7 +83,7 @@ final class PeerSync implements Runnable, Peers.Listener {
         return batches;
     }
 
-    VoteSearch votes() {
+    PeerVoteCollector votes() {
         return votes;
     }
 
@@ -185,7 +190,7 @@ final class PeerSync implements Runnable, Peers.Listener {
     }
 
     private PeerMessage.Blocks blocks(long from) {
-        Blocks blocks = parts.blocks();
+        BlockStore blocks = parts.blocks();
         List<PeerMessage.Certified> found = new ArrayList<>();
         long bytes = 0;
         long height = Math.max(1, from);
@@ -207,7 +212,7 @@ final class PeerSync implements Runnable, Peers.Listener {
         adopting.incrementAndGet();
         try {
             for (PeerMessage.Certified block : blocks.blocks()) {
-                if (adoption.adopt(block) == BlockAdoption.Result.WRONG) {
+                if (adoption.adopt(block) == BlockCatchUp.Result.WRONG) {
                     LOG.log(Level.WARNING, "{0} sent what is no certified block above height {1}", from, before);
                     break;
                 }

@@ -1,6 +1,6 @@
 package com.jitrace.chain.node;
 
-import com.jitrace.chain.node.propose.Ordering;
+import com.jitrace.chain.node.propose.BlockOrdering;
 
 /**
  * Postpones an ordered block whose predecessors may still arrive. Skipping it after a while is safe, because the leader proposes a block again
@@ -13,11 +13,11 @@ final class PostponedBlock {
     private long since;
 
     /** Returns LATER while the block of this height should wait, then DONE. */
-    Ordering.Taking hold(long at, long now) {
+    BlockOrdering.Taking hold(long at, long now) {
         if (height != at) {
             height = at;
             since = now;
         }
-        return now < since + HOLD_MILLIS_MAX && now >= since ? Ordering.Taking.LATER : Ordering.Taking.DONE;
+        return now < since + HOLD_MILLIS_MAX && now >= since ? BlockOrdering.Taking.LATER : BlockOrdering.Taking.DONE;
     }
 }

@@ -1,19 +1,19 @@
 package com.jitrace.chain.node;
 
 import com.jitrace.chain.block.BlockValidation;
-import com.jitrace.chain.block.Executed;
+import com.jitrace.chain.block.ExecutedBlock;
 import com.jitrace.chain.gateway.LeaderFault;
 import com.jitrace.chain.node.peer.PeerMessage;
-import com.jitrace.chain.node.propose.OrderedBody;
-import com.jitrace.chain.node.propose.Ordering;
-import com.jitrace.chain.node.propose.Proposal;
+import com.jitrace.chain.node.propose.BlockOrdering;
+import com.jitrace.chain.node.propose.BlockProposal;
+import com.jitrace.chain.node.propose.OrderedBlockBody;
 import com.jitrace.chain.validator.Vote;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Decides what becomes of each block that a leader proposes: a vote, a wait, or nothing. It works under the lock of the {@link Chain}. */
+/** Decides what becomes of each block that a leader proposes: a vote, a wait, or nothing. It works under the lock of the {@link BlockPipeline}. */
 final class ProposalIntake {
     private static final System.Logger LOG = System.getLogger(ProposalIntake.class.getName());
     private static final long AHEAD_MILLIS_MAX = 10_000;
@@ -25,14 +25,14 @@ final class ProposalIntake {
     }
 
     private final Node.Parts parts;
-    private final Chain chain;
+    private final BlockPipeline chain;
     private final CertifiedChain certified;
     private final BlockComparison comparison;
     private final Faults faults;
     private final PostponedBlock holding = new PostponedBlock();
-    private final Announcements announcements = new Announcements();
+    private final LeaderAnnouncements announcements = new LeaderAnnouncements();
 
-    ProposalIntake(Node.Parts parts, Chain chain, Faults faults) {
+    ProposalIntake(Node.Parts parts, BlockPipeline chain, Faults faults) {
         this.parts = parts;
         this.chain = chain;
         this.certified = chain.certified();
@@ -41,10 +41,10 @@ final class ProposalIntake {
     }
 
     /** Accepts an ordered body, and blocks while it cannot be decided yet. */
-    Ordering.Taking take(long term, byte[] body) {
+    BlockOrdering.Taking take(long term, byte[] body) {
         synchronized (chain) {
-            Ordering.Taking taking = ordered(term, body);
-            while (taking == Ordering.Taking.LATER && !chain.isClosed()) {
+            BlockOrdering.Taking taking = ordered(term, body);
+            while (taking == BlockOrdering.Taking.LATER && !chain.isClosed()) {
                 try {
                     chain.wait(HOLD_STEP_MILLIS);
                 } catch (InterruptedException e) {
@@ -58,81 +58,81 @@ final class ProposalIntake {
     }
 
     /** Accepts an ordered body. All nodes skip a body that is not a valid successor of the last certified block; it uses no height. */
-    Ordering.Taking ordered(long term, byte[] body) {
+    BlockOrdering.Taking ordered(long term, byte[] body) {
         synchronized (chain) {
-            return read(term, body).map(this::ordered).orElse(Ordering.Taking.DONE);
+            return read(term, body).map(this::ordered).orElse(BlockOrdering.Taking.DONE);
         }
     }
 
-    private Optional<Proposal> read(long term, byte[] body) {
-        Optional<Proposal> proposal = OrderedBody.read(body).map(read -> new Proposal(term, read));
+    private Optional<BlockProposal> read(long term, byte[] body) {
+        Optional<BlockProposal> proposal = OrderedBlockBody.read(body).map(read -> new BlockProposal(term, read));
         if (proposal.isEmpty()) {
             faults.failed(term, LeaderFault.INVALID_BLOCK);
         }
         return proposal;
     }
 
-    private Ordering.Taking ordered(Proposal proposal) {
+    private BlockOrdering.Taking ordered(BlockProposal proposal) {
         long height = proposal.height();
         if (comparison.isSecond(proposal)) {
             faults.failed(proposal.term(), LeaderFault.TWO_BLOCKS);
-            return Ordering.Taking.DONE;
+            return BlockOrdering.Taking.DONE;
         } else if (chain.haltReason().isPresent() || chain.isClosed() || height < nextHeight()) {
-            return Ordering.Taking.DONE;
+            return BlockOrdering.Taking.DONE;
         } else if (height > nextHeight()) {
             return chain.alone() || isOfFormerLeader(proposal)
-                    ? Ordering.Taking.DONE
+                    ? BlockOrdering.Taking.DONE
                     : holding.hold(height, parts.clock().millis());
         } else if (!chain.isFree()) {
-            return Ordering.Taking.DONE;
+            return BlockOrdering.Taking.DONE;
         } else if (!chain.isCaughtUp() && !chain.alone() && chain.votes()) {
-            return Ordering.Taking.LATER;
+            return BlockOrdering.Taking.LATER;
         }
         try {
             return judged(proposal);
         } catch (IOException | RuntimeException e) {
             halt(e);
-            return Ordering.Taking.DONE;
+            return BlockOrdering.Taking.DONE;
         }
     }
 
-    private Ordering.Taking judged(Proposal proposal) throws IOException {
+    private BlockOrdering.Taking judged(BlockProposal proposal) throws IOException {
         receive(proposal);
-        Optional<Executed> successor = comparison
+        Optional<ExecutedBlock> successor = comparison
                 .held()
                 .filter(held -> held.proposal().hasBodyOf(proposal))
                 .map(BlockComparison.Held::block)
                 .or(() -> certified.successor(proposal.body()));
         if (successor.isEmpty()) {
             faults.failed(proposal.term(), LeaderFault.INVALID_BLOCK);
-            return Ordering.Taking.DONE;
+            return BlockOrdering.Taking.DONE;
         }
-        Executed block = successor.get();
+        ExecutedBlock block = successor.get();
         if (!chain.mayVote(block)) {
-            return Ordering.Taking.DONE;
+            return BlockOrdering.Taking.DONE;
         } else if (isEarly(proposal.body())) {
             // The same body is delivered again until its time has come; keep the result.
             certified.candidate(block);
-            return isOfFormerLeader(proposal) ? Ordering.Taking.DONE : Ordering.Taking.LATER;
+            return isOfFormerLeader(proposal) ? BlockOrdering.Taking.DONE : BlockOrdering.Taking.LATER;
         } else if (chain.alone()) {
             chain.appendAndVote(block, proposal.body().bytes());
         } else {
             comparison.hold(new BlockComparison.Held(proposal, block, certified.text(block.tip())));
             chain.voteIfConfirmed(parts.ordering().term());
         }
-        return Ordering.Taking.DONE;
+        return BlockOrdering.Taking.DONE;
     }
 
     /** Such a proposal is never waited for: the present leader's proposals are behind it. */
-    private boolean isOfFormerLeader(Proposal proposal) {
+    private boolean isOfFormerLeader(BlockProposal proposal) {
         return !chain.alone() && proposal.term() < parts.ordering().term();
     }
 
-    private boolean isEarly(OrderedBody body) {
+    private boolean isEarly(OrderedBlockBody body) {
         return body.header().time() > parts.clock().millis() + AHEAD_MILLIS_MAX;
     }
 
-    private void receive(Proposal next) {
+    private void receive(BlockProposal next) {
         if (!chain.alone() && comparison.receive(next)) {
             tellReceived();
         }
@@ -199,7 +199,7 @@ final class ProposalIntake {
     /** Whether a body is a valid next block whose time has come. */
     boolean follows(byte[] body) {
         synchronized (chain) {
-            return OrderedBody.read(body)
+            return OrderedBlockBody.read(body)
                     .filter(b -> !isEarly(b) && certified.judge(b.leaves()) instanceof BlockValidation.Valid)
                     .isPresent();
         }
@@ -213,7 +213,7 @@ final class ProposalIntake {
         synchronized (chain) {
             boolean votedOtherwise =
                     chain.waiting().filter(voted -> !Arrays.equals(voted, body)).isPresent();
-            Optional<Proposal> own = read(term, body).filter(p -> p.height() == nextHeight() && !votedOtherwise);
+            Optional<BlockProposal> own = read(term, body).filter(p -> p.height() == nextHeight() && !votedOtherwise);
             own.ifPresent(comparison::receive);
             return own.isPresent();
         }

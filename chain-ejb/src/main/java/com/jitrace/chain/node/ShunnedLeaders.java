@@ -47,7 +47,7 @@ final class ShunnedLeaders {
      * @return the complaint, this node's own if it has one; empty if nothing changed
      */
     synchronized Optional<PeerMessage.Complaint> decide(String leader, ValidatorSet set, long now) {
-        complaints.values().removeIf(heard -> PeerQuestions.isPast(now, heard.at(), COMPLAINT_MILLIS));
+        complaints.values().removeIf(heard -> PeerQueryScheduler.isPast(now, heard.at(), COMPLAINT_MILLIS));
         List<PeerMessage.Complaint> against = complaints.entrySet().stream()
                 .filter(e -> set.named(e.getKey()).isPresent())
                 .sorted(Comparator.comparing(e -> !e.getKey().equals(self)))
@@ -69,7 +69,7 @@ final class ShunnedLeaders {
                 .map(heard -> heard.complaint().leader())
                 .collect(Collectors.toCollection(TreeSet::new));
         history.stream()
-                .filter(out -> !PeerQuestions.isPast(now, out.at(), ECHO_MILLIS))
+                .filter(out -> !PeerQueryScheduler.isPast(now, out.at(), ECHO_MILLIS))
                 .forEach(out -> names.remove(out.complaint().leader()));
         return names;
     }

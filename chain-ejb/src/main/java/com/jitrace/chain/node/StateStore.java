@@ -1,10 +1,10 @@
 package com.jitrace.chain.node;
 
-import com.jitrace.chain.block.Executed;
-import com.jitrace.chain.block.Tip;
-import com.jitrace.chain.ledger.Overlay;
-import com.jitrace.chain.ledger.State;
-import com.jitrace.chain.merkle.Tiles;
+import com.jitrace.chain.block.ChainTip;
+import com.jitrace.chain.block.ExecutedBlock;
+import com.jitrace.chain.ledger.LedgerState;
+import com.jitrace.chain.ledger.StateOverlay;
+import com.jitrace.chain.merkle.MerkleTiles;
 import java.util.Optional;
 
 /** The state after the last certified block, the log's tiles and the index of batches. All of it can be cleared and rebuilt from the blocks. */
@@ -18,24 +18,24 @@ public interface StateStore extends AutoCloseable {
 
     /** A state that does not change when further blocks are committed. */
     interface Snapshot extends AutoCloseable {
-        State state();
+        LedgerState state();
 
         @Override
         void close();
     }
 
     /** The tip of the last commit; empty if not even the state before the first block was written. */
-    Optional<Tip> tip();
+    Optional<ChainTip> tip();
 
-    State state();
+    LedgerState state();
 
-    Tiles.Source tiles();
+    MerkleTiles.Source tiles();
 
     /** Writes the state before the first block. */
-    void begin(Tip tip, Overlay genesis);
+    void begin(ChainTip tip, StateOverlay genesis);
 
     /** Writes everything that a certified block changes, atomically. */
-    void commit(Executed block);
+    void commit(ExecutedBlock block);
 
     Optional<BatchPlace> batch(String batchId);
 

@@ -1,10 +1,10 @@
 package com.jitrace.chain.node;
 
 import com.jitrace.chain.entry.BlockHeader;
-import com.jitrace.chain.entry.ValidatorChange;
-import com.jitrace.chain.epoch.CertifiedChange;
+import com.jitrace.chain.entry.ValidatorChangeStatement;
+import com.jitrace.chain.epoch.CertifiedValidatorChange;
 import com.jitrace.chain.gateway.CertifiedBlock;
-import com.jitrace.chain.merkle.Tiles;
+import com.jitrace.chain.merkle.MerkleTiles;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,18 +21,18 @@ final class ValidatorHistory {
     private static final int BLOCKS_AHEAD = 2;
 
     private final LongFunction<CertifiedBlock> blocks;
-    private final Supplier<Tiles.Source> tiles;
-    private final List<CertifiedChange> found = new ArrayList<>();
+    private final Supplier<MerkleTiles.Source> tiles;
+    private final List<CertifiedValidatorChange> found = new ArrayList<>();
     private Optional<BlockHeader> searched = Optional.empty();
 
     /** @param blocks the certified block of a height */
-    ValidatorHistory(LongFunction<CertifiedBlock> blocks, Supplier<Tiles.Source> tiles) {
+    ValidatorHistory(LongFunction<CertifiedBlock> blocks, Supplier<MerkleTiles.Source> tiles) {
         this.blocks = blocks;
         this.tiles = tiles;
     }
 
     /** In the order of the log. */
-    synchronized List<CertifiedChange> upTo(BlockHeader last) {
+    synchronized List<CertifiedValidatorChange> upTo(BlockHeader last) {
         BlockHeader first = searched.orElseGet(() -> header(1));
         if (last.height() > first.height()) {
             found.addAll(between(first, last));
@@ -41,7 +41,7 @@ final class ValidatorHistory {
         return List.copyOf(found);
     }
 
-    private List<CertifiedChange> between(BlockHeader low, BlockHeader high) {
+    private List<CertifiedValidatorChange> between(BlockHeader low, BlockHeader high) {
         if (low.set().equals(high.set())) {
             return List.of();
         }
@@ -52,7 +52,7 @@ final class ValidatorHistory {
                     : List.of();
         }
         BlockHeader middle = header((low.height() + high.height()) / 2);
-        List<CertifiedChange> both = new ArrayList<>(between(low, middle));
+        List<CertifiedValidatorChange> both = new ArrayList<>(between(low, middle));
         both.addAll(between(middle, high));
         return both;
     }
@@ -61,12 +61,12 @@ final class ValidatorHistory {
         return BlockHeader.parse(blocks.apply(height).leaves().getLast());
     }
 
-    private CertifiedChange changeIn(CertifiedBlock block) {
+    private CertifiedValidatorChange changeIn(CertifiedBlock block) {
         long size = block.firstIndex() + block.leaves().size();
         for (CertifiedBlock.Batch batch : block.batches()) {
             for (int i = 0; i < batch.statements().size(); i++) {
-                if (batch.statements().get(i) instanceof ValidatorChange) {
-                    return new CertifiedChange(
+                if (batch.statements().get(i) instanceof ValidatorChangeStatement) {
+                    return new CertifiedValidatorChange(
                             included(block, batch.firstIndex() + 1 + i, size),
                             included(block, size - 1, size),
                             block.certificate());
@@ -76,9 +76,9 @@ final class ValidatorHistory {
         throw new IllegalStateException("the validators changed without an entry in block " + block.height());
     }
 
-    private CertifiedChange.Included included(CertifiedBlock block, long index, long size) {
+    private CertifiedValidatorChange.Included included(CertifiedBlock block, long index, long size) {
         byte[] leaf = block.leaves().get((int) (index - block.firstIndex()));
-        return new CertifiedChange.Included(
-                index, new String(leaf, StandardCharsets.UTF_8), Tiles.inclusion(tiles.get(), index, size));
+        return new CertifiedValidatorChange.Included(
+                index, new String(leaf, StandardCharsets.UTF_8), MerkleTiles.inclusion(tiles.get(), index, size));
     }
 }

@@ -15,6 +15,6 @@ public interface FileSet {
     }
 
     default CanonicalJson json(String path) throws IOException {
-        return NotProved.at(path, () -> LooseJsonReader.read(read(path)));
+        return ProofFailedException.at(path, () -> LooseJsonReader.read(read(path)));
     }
 }

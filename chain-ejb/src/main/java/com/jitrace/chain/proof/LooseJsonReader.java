@@ -1,9 +1,9 @@
 package com.jitrace.chain.proof;
 
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.ChainLimits;
 import com.jitrace.chain.entry.Json;
-import com.jitrace.chain.entry.Limits;
-import com.jitrace.chain.entry.Malformed;
+import com.jitrace.chain.entry.MalformedStatementException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +26,7 @@ public final class LooseJsonReader {
         this.text = text;
     }
 
-    /** Throws {@link Malformed}. */
+    /** Throws {@link MalformedStatementException}. */
     public static CanonicalJson read(byte[] bytes) {
         return read(bytes, DEPTH_MAX);
     }
@@ -38,7 +38,7 @@ public final class LooseJsonReader {
             throw reader.wrong("the end");
         }
         if (!(value instanceof CanonicalJson object)) {
-            throw Malformed.form("not an object");
+            throw MalformedStatementException.form("not an object");
         }
 
         return object;
@@ -51,7 +51,7 @@ public final class LooseJsonReader {
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
         } catch (CharacterCodingException e) {
-            throw Malformed.form("not UTF-8");
+            throw MalformedStatementException.form("not UTF-8");
         }
     }
 
@@ -64,7 +64,7 @@ public final class LooseJsonReader {
     private Json value(int depth) {
         skipBlanks();
         if (depth > depthMax && at < text.length() && (text.charAt(at) == '{' || text.charAt(at) == '[')) {
-            throw Malformed.form("deeper than " + depthMax);
+            throw MalformedStatementException.form("deeper than " + depthMax);
         }
         Json value = switch (peek()) {
             case '{' -> object(depth);
@@ -94,9 +94,9 @@ public final class LooseJsonReader {
             expect(':');
             fields = fields.with(name, value(depth + 1));
             if (!names.add(name)) {
-                throw Malformed.form("field twice: " + name);
+                throw MalformedStatementException.form("field twice: " + name);
             } else if (names.size() > FIELDS_MAX) {
-                throw Malformed.limit("more than " + FIELDS_MAX + " fields");
+                throw MalformedStatementException.limit("more than " + FIELDS_MAX + " fields");
             }
             if (peek() == '}') {
                 at++;
@@ -145,8 +145,8 @@ public final class LooseJsonReader {
             throw wrong("a whole number of at most 16 digits");
         }
         long value = Long.parseLong(text.substring(start, at));
-        if (Math.abs(value) > Limits.NUMBER_MAX) {
-            throw Malformed.form("beyond 2^53-1: " + value);
+        if (Math.abs(value) > ChainLimits.NUMBER_MAX) {
+            throw MalformedStatementException.form("beyond 2^53-1: " + value);
         }
         return new Json.Whole(value);
     }
@@ -200,7 +200,7 @@ public final class LooseJsonReader {
 
     private char peek() {
         if (at >= text.length()) {
-            throw Malformed.form("ends too early");
+            throw MalformedStatementException.form("ends too early");
         }
         return text.charAt(at);
     }
@@ -212,7 +212,7 @@ public final class LooseJsonReader {
         at++;
     }
 
-    private Malformed wrong(String expected) {
-        return Malformed.form("expected " + expected + " at " + at);
+    private MalformedStatementException wrong(String expected) {
+        return MalformedStatementException.form("expected " + expected + " at " + at);
     }
 }

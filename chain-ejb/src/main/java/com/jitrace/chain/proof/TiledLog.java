@@ -1,15 +1,15 @@
 package com.jitrace.chain.proof;
 
-import static com.jitrace.chain.proof.NotProved.require;
+import static com.jitrace.chain.proof.ProofFailedException.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.jitrace.chain.block.BlockBody;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Limits;
+import com.jitrace.chain.entry.ChainLimits;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.LogFrontier;
-import com.jitrace.chain.merkle.LogTree;
-import com.jitrace.chain.merkle.Tiles;
+import com.jitrace.chain.merkle.MerkleLogFrontier;
+import com.jitrace.chain.merkle.MerkleLogTree;
+import com.jitrace.chain.merkle.MerkleTiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -26,23 +26,23 @@ public final class TiledLog {
     private record Tile(String path, long number, byte[] hashes) {}
 
     private final FileSet files;
-    private final Signers signers;
-    private final Signers.Signed checkpoint;
+    private final CheckpointSigners signers;
+    private final CheckpointSigners.Signed checkpoint;
     private final Map<Integer, Tile> tiles = new HashMap<>();
 
     public TiledLog(FileSet files, String chainId) throws IOException {
         this.files = files;
         // first, so that the succession reaches its validators
         String note = new String(files.read(CHECKPOINT), UTF_8);
-        this.signers = Signers.of(files).expecting(chainId);
+        this.signers = CheckpointSigners.of(files).expecting(chainId);
         this.checkpoint = signers.signed(note);
     }
 
-    public Signers signers() {
+    public CheckpointSigners signers() {
         return signers;
     }
 
-    public Signers.Signed checkpoint() {
+    public CheckpointSigners.Signed checkpoint() {
         return checkpoint;
     }
 
@@ -52,7 +52,7 @@ public final class TiledLog {
         for (long rest = tile / 1000; rest > 0; rest /= 1000) {
             name = String.format(Locale.ROOT, "x%03d/", rest % 1000) + name;
         }
-        return width < Tiles.WIDTH ? name + ".p/" + width : name;
+        return width < MerkleTiles.WIDTH ? name + ".p/" + width : name;
     }
 
     /**
@@ -66,15 +66,15 @@ public final class TiledLog {
         require(from <= size, "the log ends at size " + size + ", before the trusted checkpoint");
         // from the same tiles that the loop begins with, which are not read twice
         Hash earlier = frontier(from).root();
-        LogFrontier log = frontier(from - from % Tiles.WIDTH);
+        MerkleLogFrontier log = frontier(from - from % MerkleTiles.WIDTH);
         List<byte[]> block = new ArrayList<>();
         while (log.size() < size) {
             long index = log.size();
-            List<byte[]> leaves = bundle(index / Tiles.WIDTH);
-            log = log.append(leaves.stream().map(LogTree::leafHash).toList(), this::compare);
+            List<byte[]> leaves = bundle(index / MerkleTiles.WIDTH);
+            log = log.append(leaves.stream().map(MerkleLogTree::leafHash).toList(), this::compare);
             for (byte[] leaf : leaves.subList((int) Math.max(0, from - index), leaves.size())) {
                 block.add(leaf);
-                require(block.size() <= Limits.BLOCK_LEAVES_MAX, "a block has no end");
+                require(block.size() <= ChainLimits.BLOCK_LEAVES_MAX, "a block has no end");
                 if (CanonicalJson.parse(leaf).text("t").equals("block")) {
                     blocks.accept(List.copyOf(block));
                     block.clear();
@@ -89,57 +89,58 @@ public final class TiledLog {
     public Hash rootAt(long from) {
         long size = checkpoint.size();
         require(from <= size, "the log ends at size " + size + ", before the trusted checkpoint");
-        LogFrontier earlier = frontier(from);
+        MerkleLogFrontier earlier = frontier(from);
         List<Hash> perfect = new ArrayList<>(earlier.perfect());
         for (long at = from; at < size; ) {
             long leaves = Long.lowestOneBit(at | Long.highestOneBit(size - at));
             Hash hash = subtree(at, leaves);
             for (long rest = at / leaves; rest % 2 == 1; rest /= 2) {
-                hash = LogTree.nodeHash(perfect.removeLast(), hash);
+                hash = MerkleLogTree.nodeHash(perfect.removeLast(), hash);
             }
             perfect.add(hash);
             at += leaves;
         }
         require(
-                new LogFrontier(size, perfect).root().equals(checkpoint.root()),
+                new MerkleLogFrontier(size, perfect).root().equals(checkpoint.root()),
                 "the tiles do not lead to the checkpoint");
         return earlier.root();
     }
 
     private Hash subtree(long first, long leaves) {
-        return Tiles.root((level, index) -> hash(level, (first >> (level * Tiles.HEIGHT)) + index), leaves);
+        return MerkleTiles.root((level, index) -> hash(level, (first >> (level * MerkleTiles.HEIGHT)) + index), leaves);
     }
 
     private List<byte[]> bundle(long number) throws IOException {
-        int width = Tiles.width(checkpoint.size(), 0, number);
+        int width = MerkleTiles.width(checkpoint.size(), 0, number);
         String path = "/chain/tile/entries/" + name(number, width);
-        List<byte[]> leaves = NotProved.at(path, () -> BlockBody.decodeBundle(files.read(path)));
+        List<byte[]> leaves = ProofFailedException.at(path, () -> BlockBody.decodeBundle(files.read(path)));
         require(leaves.size() == width, path + " has " + leaves.size() + " leaves");
         return leaves;
     }
 
-    private LogFrontier frontier(long size) {
+    private MerkleLogFrontier frontier(long size) {
         List<Hash> perfect = new ArrayList<>();
         for (long at = 0; at < size; at += Long.highestOneBit(size - at)) {
             perfect.add(subtree(at, Long.highestOneBit(size - at)));
         }
-        return new LogFrontier(size, perfect);
+        return new MerkleLogFrontier(size, perfect);
     }
 
     private void compare(int level, long index, Hash computed) {
         if (!hash(level, index).equals(computed)) {
-            throw new NotProved(tile(level, index / Tiles.WIDTH).path() + " does not fit the entries");
+            throw new ProofFailedException(
+                    tile(level, index / MerkleTiles.WIDTH).path() + " does not fit the entries");
         }
     }
 
     private Hash hash(int level, long index) {
-        return Hash.at(tile(level, index / Tiles.WIDTH).hashes(), (int) (index % Tiles.WIDTH) * Hash.BYTES);
+        return Hash.at(tile(level, index / MerkleTiles.WIDTH).hashes(), (int) (index % MerkleTiles.WIDTH) * Hash.BYTES);
     }
 
     private Tile tile(int level, long number) {
         Tile tile = tiles.get(level);
         if (tile == null || tile.number() != number) {
-            int width = Tiles.width(checkpoint.size(), level, number);
+            int width = MerkleTiles.width(checkpoint.size(), level, number);
             String path = "/chain/tile/" + level + "/" + name(number, width);
             try {
                 tile = new Tile(path, number, files.read(path));

@@ -1,10 +1,10 @@
 package com.jitrace.chain.signing;
 
 import com.jitrace.chain.entry.BatchHeader;
-import com.jitrace.chain.entry.Entry;
+import com.jitrace.chain.entry.LogEntry;
 import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.merkle.LogTree;
-import com.jitrace.chain.merkle.Tag;
+import com.jitrace.chain.merkle.DomainSeparationTag;
+import com.jitrace.chain.merkle.MerkleLogTree;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -14,16 +14,16 @@ public record BatchSigner(String chainId, String author, String keyId, SecretKey
     /**
      * @param nonce 32 hex digits that this author never used before
      * @param notAfter last block time at which a block may include the batch, at most ten minutes ahead, milliseconds UTC
-     * @throws com.jitrace.chain.entry.Malformed if a value has the wrong form
+     * @throws com.jitrace.chain.entry.MalformedStatementException if a value has the wrong form
      */
     public SignedBatch sign(String nonce, long notAfter, List<Statement> statements) {
         List<byte[]> entries = new ArrayList<>();
         for (Statement statement : statements) {
-            entries.add(new Entry(nonce, entries.size(), statement).leaf());
+            entries.add(new LogEntry(nonce, entries.size(), statement).leaf());
         }
-        String root = LogTree.root(entries).hex();
-        byte[] signed =
-                Tag.BATCH.before(BatchHeader.unsigned(author, chainId, entries.size(), keyId, nonce, notAfter, root));
+        String root = MerkleLogTree.root(entries).hex();
+        byte[] signed = DomainSeparationTag.BATCH.before(
+                BatchHeader.unsigned(author, chainId, entries.size(), keyId, nonce, notAfter, root));
         String sig = Base64.getEncoder().encodeToString(secret.sign(signed));
         byte[] leaf = new BatchHeader(author, chainId, entries.size(), keyId, nonce, notAfter, root, sig).leaf();
         return new SignedBatch(leaf, entries);

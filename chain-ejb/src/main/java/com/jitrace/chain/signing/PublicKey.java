@@ -32,12 +32,12 @@ public final class PublicKey {
 
     private final byte[] raw;
     private final Ed25519.PublicPoint point;
-    private final NativeVerifier.Key encoded;
+    private final NativeSignatureVerifier.Key encoded;
 
     private PublicKey(byte[] raw, Ed25519.PublicPoint point) {
         this.raw = raw;
         this.point = point;
-        this.encoded = new NativeVerifier.Key(raw);
+        this.encoded = new NativeSignatureVerifier.Key(raw);
     }
 
     /** Empty if these are not the canonical bytes of a point of full order. */
@@ -66,11 +66,11 @@ public final class PublicKey {
 
     /** Prepares for about this many checks, which can take a second. */
     public static void expectChecks(long checks) {
-        NativeVerifier.expect(checks);
+        NativeSignatureVerifier.expect(checks);
     }
 
     public boolean verifies(byte[] message, byte[] signature) {
-        Optional<NativeVerifier> faster = NativeVerifier.ready();
+        Optional<NativeSignatureVerifier> faster = NativeSignatureVerifier.ready();
         return faster.isPresent()
                 ? faster.get().verifies(encoded, message, signature)
                 : verifiesInJava(message, signature);

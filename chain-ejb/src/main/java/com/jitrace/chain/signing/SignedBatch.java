@@ -1,26 +1,26 @@
 package com.jitrace.chain.signing;
 
 import com.jitrace.chain.entry.BatchHeader;
-import com.jitrace.chain.entry.Malformed;
+import com.jitrace.chain.entry.MalformedStatementException;
+import com.jitrace.chain.merkle.DomainSeparationTag;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.Tag;
 import java.util.Arrays;
 import java.util.List;
 
-/** The bytes of a signed batch as they are sent: its leaf and its entries' leaves. Nothing is checked yet; see {@link OpenedBatch}. */
+/** The bytes of a signed batch as they are sent: its leaf and its entries' leaves. Nothing is checked yet; see {@link ParsedBatch}. */
 public record SignedBatch(byte[] leaf, List<byte[]> entries) {
     public SignedBatch {
         leaf = leaf.clone();
         entries = List.copyOf(entries);
     }
 
-    /** Hex hash of tag "batch" and the header without sig; throws {@link Malformed} if the leaf is not a batch leaf. */
+    /** Hex hash of tag "batch" and the header without sig; throws {@link MalformedStatementException} if the leaf is not a batch leaf. */
     public String batchId() {
         return idOf(BatchHeader.parse(leaf));
     }
 
     static String idOf(BatchHeader header) {
-        return Hash.tagged(Tag.BATCH, header.unsigned()).hex();
+        return Hash.tagged(DomainSeparationTag.BATCH, header.unsigned()).hex();
     }
 
     public long bytes() {

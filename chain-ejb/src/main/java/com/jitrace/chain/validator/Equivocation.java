@@ -1,6 +1,6 @@
 package com.jitrace.chain.validator;
 
-import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.checkpoint.VerificationKey;
 
 /**
  * Two checkpoint texts of one size with different roots, both signed by one key. Everyone can verify it, and an honest validator never causes it.
@@ -8,4 +8,4 @@ import com.jitrace.chain.checkpoint.Vkey;
  * @param first C2SP signed note with that validator's line
  * @param second the contradicting one
  */
-public record Equivocation(Vkey vkey, String first, String second) {}
+public record Equivocation(VerificationKey vkey, String first, String second) {}

@@ -1,11 +1,11 @@
 package com.jitrace.chain.wiring;
 
 import com.jitrace.chain.checkpoint.Genesis;
-import com.jitrace.chain.checkpoint.Vkey;
-import com.jitrace.chain.entry.Malformed;
+import com.jitrace.chain.checkpoint.VerificationKey;
+import com.jitrace.chain.entry.MalformedStatementException;
 import com.jitrace.chain.epoch.EpochDocument;
-import com.jitrace.chain.epoch.Epochs;
-import com.jitrace.chain.node.Identity;
+import com.jitrace.chain.epoch.EpochDocuments;
+import com.jitrace.chain.node.NodeIdentity;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.tls.NodeCertificate;
 import java.io.IOException;
@@ -46,7 +46,7 @@ public record ChainFolder(Path path) {
     }
 
     SecretKey voteKey() throws IOException {
-        return SeedFile.readOrCreate(VoteKeys.first(path));
+        return SeedFile.readOrCreate(VoteKeyFiles.first(path));
     }
 
     /** This node's vote key for that epoch; created if there is none. */
@@ -85,31 +85,31 @@ public record ChainFolder(Path path) {
     }
 
     /** This node's name with all its vote keys; the validator set of a block decides which one is used. */
-    Identity identity(Genesis genesis, Epochs epochs) throws IOException {
-        List<SecretKey> keys = new ArrayList<>(VoteKeys.of(path));
+    NodeIdentity identity(Genesis genesis, EpochDocuments epochs) throws IOException {
+        List<SecretKey> keys = new ArrayList<>(VoteKeyFiles.of(path));
         for (EpochDocument document : epochs.documents()) {
             if (Files.exists(seed(document.epoch()))) {
                 keys.add(SeedFile.read(seed(document.epoch())));
             }
         }
         SecretKey receiptKey = SeedFile.readOrCreate(path.resolve(KEYS).resolve("receipt.seed"));
-        return new Identity(name(genesis), keys, receiptKey);
+        return new NodeIdentity(name(genesis), keys, receiptKey);
     }
 
     private String name(Genesis genesis) throws IOException {
-        if (Network.exists(path)) {
-            return Network.read(path).self();
+        if (NetworkAddresses.exists(path)) {
+            return NetworkAddresses.read(path).self();
         }
         SecretKey voteKey = voteKey();
         return genesis.validators().stream()
                 .filter(v -> v.key().equals(voteKey.publicKey()))
-                .map(Vkey::name)
+                .map(VerificationKey::name)
                 .findFirst()
                 .orElseThrow(() -> new IOException("the vote key in " + path + " is no validator's of this chain"));
     }
 
     /** The operators' documents that are installed on this node. */
-    public Epochs epochs(Genesis genesis) throws IOException {
+    public EpochDocuments epochs(Genesis genesis) throws IOException {
         List<EpochDocument> documents = new ArrayList<>();
         Optional<EpochDocument> next = document(genesis.epoch() + 1);
         while (next.isPresent()) {
@@ -117,7 +117,7 @@ public record ChainFolder(Path path) {
             next = document(next.get().epoch() + 1);
         }
         try {
-            return Epochs.of(genesis, documents);
+            return EpochDocuments.of(genesis, documents);
         } catch (IllegalArgumentException e) {
             throw new IOException("epochs in " + path + ": " + e.getMessage(), e);
         }
@@ -132,7 +132,7 @@ public record ChainFolder(Path path) {
             return Files.exists(file(epoch))
                     ? Optional.of(EpochDocument.parse(Files.readAllBytes(file(epoch))))
                     : Optional.empty();
-        } catch (Malformed e) {
+        } catch (MalformedStatementException e) {
             throw new IOException(file(epoch) + ": " + e.detail(), e);
         }
     }
@@ -140,7 +140,7 @@ public record ChainFolder(Path path) {
     void install(EpochDocument document) throws IOException {
         Path file = file(document.epoch());
         Files.createDirectories(path.resolve(EPOCHS));
-        Durable.write(
+        AtomicFileWriter.write(
                 file.resolveSibling(document.epoch() + ".next"), document.json().canonical(), file);
     }
 }

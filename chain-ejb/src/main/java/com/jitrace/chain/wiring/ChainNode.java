@@ -1,16 +1,16 @@
 package com.jitrace.chain.wiring;
 
-import com.jitrace.chain.adapter.peer.SocketPeers;
+import com.jitrace.chain.adapter.peer.TcpPeers;
 import com.jitrace.chain.adapter.ratis.RatisOrdering;
 import com.jitrace.chain.adapter.rocksdb.BufferedState;
-import com.jitrace.chain.adapter.segment.EvidenceFolder;
-import com.jitrace.chain.adapter.segment.SegmentBlocks;
+import com.jitrace.chain.adapter.segment.EquivocationFolder;
+import com.jitrace.chain.adapter.segment.SegmentBlockStore;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.ValidatorSet;
-import com.jitrace.chain.checkpoint.Vkey;
-import com.jitrace.chain.epoch.Epochs;
-import com.jitrace.chain.node.Identity;
+import com.jitrace.chain.checkpoint.VerificationKey;
+import com.jitrace.chain.epoch.EpochDocuments;
 import com.jitrace.chain.node.Node;
+import com.jitrace.chain.node.NodeIdentity;
 import com.jitrace.chain.node.peer.Peers;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.tls.MutualTls;
@@ -39,21 +39,21 @@ public final class ChainNode implements AutoCloseable {
     private static final String RATIS = "ratis";
 
     private final Node node;
-    private final Optional<Neighbours> neighbours;
+    private final Optional<NetworkFileWatcher> neighbours;
     private final FileChannel lock;
 
-    private ChainNode(Node node, Optional<Neighbours> neighbours, FileChannel lock) {
+    private ChainNode(Node node, Optional<NetworkFileWatcher> neighbours, FileChannel lock) {
         this.node = node;
         this.neighbours = neighbours;
         this.lock = lock;
     }
 
-    public static ChainNode open(Settings settings) throws IOException {
+    public static ChainNode open(NodeSettings settings) throws IOException {
         return open(settings, Clock.systemUTC());
     }
 
     /** @param clock the node's clock; with a wrong one the node cannot take part, but does no harm */
-    public static ChainNode open(Settings settings, InstantSource clock) throws IOException {
+    public static ChainNode open(NodeSettings settings, InstantSource clock) throws IOException {
         Path folder = Files.createDirectories(settings.chainFolder());
         FileChannel lock = new ChainFolder(folder).lock();
         try {
@@ -64,16 +64,18 @@ public final class ChainNode implements AutoCloseable {
         }
     }
 
-    private static ChainNode start(Settings settings, Path folder, FileChannel lock, InstantSource clock)
+    private static ChainNode start(NodeSettings settings, Path folder, FileChannel lock, InstantSource clock)
             throws IOException {
         ChainFolder own = new ChainFolder(folder);
         Genesis genesis = genesis(settings, folder, own.voteKey());
-        Epochs epochs = own.epochs(genesis);
-        Identity identity = own.identity(genesis, epochs);
-        Optional<Network> network = Network.exists(folder) ? Optional.of(Network.read(folder)) : Optional.empty();
+        EpochDocuments epochs = own.epochs(genesis);
+        NodeIdentity identity = own.identity(genesis, epochs);
+        Optional<NetworkAddresses> network =
+                NetworkAddresses.exists(folder) ? Optional.of(NetworkAddresses.read(folder)) : Optional.empty();
         Optional<MutualTls> tls = tls(own, network);
         // before Raft, whose threads would keep a process alive that cannot open its files
-        SegmentBlocks blocks = SegmentBlocks.open(folder, genesis.chainId()).expecting(settings.seen());
+        SegmentBlockStore blocks =
+                SegmentBlockStore.open(folder, genesis.chainId()).expecting(settings.seen());
         BufferedState state = BufferedState.forNode(folder.resolve("state"));
         RatisOrdering ordering = new RatisOrdering(new RatisOrdering.Settings(
                 // Ratis recovers every group in its folder, so each epoch has a folder of its own.
@@ -84,16 +86,18 @@ public final class ChainNode implements AutoCloseable {
                 network.isPresent()
                         ? network.get().orderAddresses()
                         : // Ratis needs a port even if there is no other peer.
-                        Map.of(ALONE, "127.0.0.1:" + NewNetwork.freePorts(1).get(0)),
+                        Map.of(
+                                ALONE,
+                                "127.0.0.1:" + NetworkFolderCreator.freePorts(1).get(0)),
                 network.map(known -> founders(genesis, epochs, known)).orElse(Set.of(ALONE)),
                 tls,
-                network.flatMap(Network::listen)));
+                network.flatMap(NetworkAddresses::listen)));
         Peers peers = Peers.none();
-        Optional<Neighbours> neighbours = Optional.empty();
+        Optional<NetworkFileWatcher> neighbours = Optional.empty();
         if (network.isPresent()) {
-            SocketPeers sockets = new SocketPeers(network.get().peers(genesis.chainId(), tls));
+            TcpPeers sockets = new TcpPeers(network.get().peers(genesis.chainId(), tls));
             peers = sockets;
-            neighbours = Optional.of(new Neighbours(folder, network.get(), tls, sockets, ordering));
+            neighbours = Optional.of(new NetworkFileWatcher(folder, network.get(), tls, sockets, ordering));
         }
         Node node = Node.start(new Node.Parts(
                 genesis,
@@ -104,8 +108,8 @@ public final class ChainNode implements AutoCloseable {
                 peers,
                 clock,
                 epochs,
-                new EvidenceFolder(folder.resolve("evidence"))));
-        neighbours.ifPresent(Neighbours::watch);
+                new EquivocationFolder(folder.resolve("evidence"))));
+        neighbours.ifPresent(NetworkFileWatcher::watch);
         return new ChainNode(node, neighbours, lock);
     }
 
@@ -113,7 +117,7 @@ public final class ChainNode implements AutoCloseable {
      * TLS with the certificates of the network; empty if the network has none. This node's own certificate must be the one that the network's
      * description names.
      */
-    private static Optional<MutualTls> tls(ChainFolder own, Optional<Network> network) throws IOException {
+    private static Optional<MutualTls> tls(ChainFolder own, Optional<NetworkAddresses> network) throws IOException {
         if (network.isEmpty() || network.get().certificates().isEmpty()) {
             return Optional.empty();
         }
@@ -130,7 +134,7 @@ public final class ChainNode implements AutoCloseable {
     }
 
     /** The validators with which the Raft group of the present epoch began. A node that is the last of its network begins one by itself. */
-    private static Set<String> founders(Genesis genesis, Epochs epochs, Network network) {
+    private static Set<String> founders(Genesis genesis, EpochDocuments epochs, NetworkAddresses network) {
         if (network.nodes().size() == 1) {
             return Set.of(network.self());
         }
@@ -140,7 +144,7 @@ public final class ChainNode implements AutoCloseable {
                 : epochs.documents().get(count - 1).set().names();
     }
 
-    private static Genesis genesis(Settings settings, Path folder, SecretKey voteKey) throws IOException {
+    private static Genesis genesis(NodeSettings settings, Path folder, SecretKey voteKey) throws IOException {
         Path file = folder.resolve("genesis.json");
         if (Files.exists(file)) {
             return Genesis.parse(Files.readAllBytes(file));
@@ -158,8 +162,8 @@ public final class ChainNode implements AutoCloseable {
                 settings.origin(),
                 operators,
                 operators.size() / 2 + 1,
-                new ValidatorSet(List.of(new Vkey("v1." + settings.origin(), voteKey.publicKey()))));
-        Durable.write(folder.resolve("genesis.json.next"), genesis.canonical(), file);
+                new ValidatorSet(List.of(new VerificationKey("v1." + settings.origin(), voteKey.publicKey()))));
+        AtomicFileWriter.write(folder.resolve("genesis.json.next"), genesis.canonical(), file);
         return genesis;
     }
 
@@ -170,7 +174,7 @@ public final class ChainNode implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try (lock) {
-            neighbours.ifPresent(Neighbours::close);
+            neighbours.ifPresent(NetworkFileWatcher::close);
             node.close();
         }
     }

@@ -1,7 +1,7 @@
 package com.jitrace.chain.wiring;
 
-import com.jitrace.chain.adapter.http.ReadAccess;
-import com.jitrace.chain.adapter.http.ReadInterface;
+import com.jitrace.chain.adapter.http.ChainHttpApi;
+import com.jitrace.chain.adapter.http.ChainReadAccess;
 import com.jitrace.chain.gateway.ChainGateway;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -23,12 +23,12 @@ import java.util.Optional;
 public class ChainStarter {
     private static final System.Logger LOG = System.getLogger(ChainStarter.class.getName());
 
-    private final ReadAccess access = Settings.readAccess(System.getProperties(), System.getenv());
+    private final ChainReadAccess access = NodeSettings.readAccess(System.getProperties(), System.getenv());
     private Optional<ChainNode> opened = Optional.empty();
 
     @PostConstruct
     void start() {
-        Settings settings = Settings.read(System.getProperties(), System.getenv());
+        NodeSettings settings = NodeSettings.read(System.getProperties(), System.getenv());
         try {
             ChainNode node = ChainNode.open(settings);
             opened = Optional.of(node);
@@ -52,8 +52,8 @@ public class ChainStarter {
     /** For the servlet that mounts the public read interface. */
     @Produces
     @jakarta.inject.Singleton
-    public ReadInterface reads() {
-        return new ReadInterface(opened.orElseThrow().node(), access);
+    public ChainHttpApi reads() {
+        return new ChainHttpApi(opened.orElseThrow().node(), access);
     }
 
     @Produces

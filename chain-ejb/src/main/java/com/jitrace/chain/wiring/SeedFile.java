@@ -37,6 +37,6 @@ public final class SeedFile {
         Path next = file.resolveSibling(file.getFileName() + ".next");
         Files.deleteIfExists(next);
         Files.createFile(next, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Durable.write(next, content, file);
+        AtomicFileWriter.write(next, content, file);
     }
 }

@@ -1,15 +1,15 @@
 package com.jitrace.chain.bench;
 
-import com.jitrace.chain.adapter.http.LoneServer;
-import com.jitrace.chain.adapter.http.ReadInterface;
+import com.jitrace.chain.adapter.http.ChainHttpApi;
+import com.jitrace.chain.adapter.http.StandaloneHttpServer;
 import com.jitrace.chain.cli.VerifySpeed;
 import com.jitrace.chain.cli.VerifySpeed.Speed;
-import com.jitrace.chain.gateway.Outcome;
+import com.jitrace.chain.gateway.BatchOutcome;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.signing.SignedBatch;
 import com.jitrace.chain.wiring.ChainNode;
+import com.jitrace.chain.wiring.NodeSettings;
 import com.jitrace.chain.wiring.SeedFile;
-import com.jitrace.chain.wiring.Settings;
 import com.jitrace.rules.Ratio;
 import java.io.IOException;
 import java.net.URI;
@@ -103,7 +103,7 @@ public final class Benchmark {
     }
 
     private static void at(Path home, Part part) throws Exception {
-        try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(home))) {
             Benchmark benchmark = new Benchmark(home, opened.node(), VerifySpeed::cpuNanos);
             benchmark.client.settle(benchmark.load.beginning());
             part.run(benchmark);
@@ -215,7 +215,7 @@ public final class Benchmark {
         int inclusion = 0;
         int state = 0;
         HttpClient http = HttpClient.newHttpClient();
-        try (LoneServer server = new LoneServer(new ReadInterface(node), 0)) {
+        try (StandaloneHttpServer server = new StandaloneHttpServer(new ChainHttpApi(node), 0)) {
             String base = "http://127.0.0.1:" + server.port() + "/chain/";
             for (int i = 0; i < 100; i++) {
                 inclusion = Math.max(inclusion, length(http, base + "proof/" + random.nextLong(size)));
@@ -299,7 +299,7 @@ public final class Benchmark {
         String[] ids = batches.stream().map(SignedBatch::batchId).toArray(String[]::new);
         for (int i = 0; i < ids.length; i++) {
             long height = node.head().height();
-            while (submitted.get() <= i || !(node.outcome(ids[i]) instanceof Outcome.Final)) {
+            while (submitted.get() <= i || !(node.outcome(ids[i]) instanceof BatchOutcome.Final)) {
                 node.awaitBlockAfter(height, 5);
                 height = node.head().height();
             }

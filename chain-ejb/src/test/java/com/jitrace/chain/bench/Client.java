@@ -1,7 +1,7 @@
 package com.jitrace.chain.bench;
 
-import com.jitrace.chain.gateway.Outcome;
-import com.jitrace.chain.gateway.Submission;
+import com.jitrace.chain.gateway.BatchOutcome;
+import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.signing.SignedBatch;
 import java.util.List;
@@ -20,24 +20,24 @@ record Client(Node node) {
 
     private void awaitFinal(String batchId) throws InterruptedException {
         long height = node.head().height();
-        Outcome outcome = node.outcome(batchId);
-        while (outcome instanceof Outcome.Waiting) {
+        BatchOutcome outcome = node.outcome(batchId);
+        while (outcome instanceof BatchOutcome.Waiting) {
             node.awaitBlockAfter(height, 100);
             height = node.head().height();
             outcome = node.outcome(batchId);
         }
-        if (!(outcome instanceof Outcome.Final)) {
+        if (!(outcome instanceof BatchOutcome.Final)) {
             throw new IllegalStateException("not final: " + outcome);
         }
     }
 
     void submit(SignedBatch batch) {
-        Submission submission = node.submit(batch);
-        while (submission instanceof Submission.Busy) {
+        BatchSubmissionResult submission = node.submit(batch);
+        while (submission instanceof BatchSubmissionResult.Busy) {
             LockSupport.parkNanos(1_000_000);
             submission = node.submit(batch);
         }
-        if (submission instanceof Submission.Refused refused) {
+        if (submission instanceof BatchSubmissionResult.Refused refused) {
             throw new IllegalStateException("refused: " + refused);
         }
     }

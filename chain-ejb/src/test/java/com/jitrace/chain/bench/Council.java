@@ -2,8 +2,8 @@ package com.jitrace.chain.bench;
 
 import com.jitrace.chain.cli.VerifySpeed;
 import com.jitrace.chain.wiring.ChainNode;
-import com.jitrace.chain.wiring.NewNetwork;
-import com.jitrace.chain.wiring.Settings;
+import com.jitrace.chain.wiring.NetworkFolderCreator;
+import com.jitrace.chain.wiring.NodeSettings;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -39,8 +39,8 @@ final class Council implements AutoCloseable {
         List<Path> homes = IntStream.rangeClosed(1, NODES)
                 .mapToObj(i -> folder.resolve("v" + i))
                 .toList();
-        NewNetwork.create(homes, ORIGIN, 1);
-        Council council = new Council(homes.get(0), ChainNode.open(new Settings(homes.get(0), ORIGIN, false)));
+        NetworkFolderCreator.create(homes, ORIGIN, 1);
+        Council council = new Council(homes.get(0), ChainNode.open(new NodeSettings(homes.get(0), ORIGIN, false)));
         for (Path other : homes.subList(1, NODES)) {
             council.start(other);
         }

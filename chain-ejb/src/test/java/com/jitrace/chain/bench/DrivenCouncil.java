@@ -1,6 +1,6 @@
 package com.jitrace.chain.bench;
 
-import com.jitrace.chain.wiring.NewNetwork;
+import com.jitrace.chain.wiring.NetworkFolderCreator;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +40,7 @@ final class DrivenCouncil implements AutoCloseable {
         List<Path> homes = IntStream.rangeClosed(1, NODES)
                 .mapToObj(i -> folder.resolve("v" + i))
                 .toList();
-        NewNetwork.create(homes, ORIGIN, 1);
+        NetworkFolderCreator.create(homes, ORIGIN, 1);
         for (Path home : homes) {
             Process process = new ProcessBuilder(
                             Path.of(System.getProperty("java.home"), "bin", "java")

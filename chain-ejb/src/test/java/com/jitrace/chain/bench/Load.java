@@ -1,23 +1,23 @@
 package com.jitrace.chain.bench;
 
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Governed;
-import com.jitrace.chain.entry.Issue;
-import com.jitrace.chain.entry.Licence;
-import com.jitrace.chain.entry.Party;
-import com.jitrace.chain.entry.Place;
-import com.jitrace.chain.entry.Product;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Release;
-import com.jitrace.chain.entry.Return;
-import com.jitrace.chain.entry.Sell;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.EventPlace;
+import com.jitrace.chain.entry.GovernanceStatement;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.IssueCodesStatement;
+import com.jitrace.chain.entry.LicenceStatement;
+import com.jitrace.chain.entry.NewPartyStatement;
+import com.jitrace.chain.entry.ProductStatement;
+import com.jitrace.chain.entry.ReleaseStatement;
+import com.jitrace.chain.entry.ReturnStatement;
+import com.jitrace.chain.entry.SellStatement;
+import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.Operators;
+import com.jitrace.chain.signing.OperatorSet;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +37,7 @@ final class Load {
     static final int BRANDS = 4;
     static final int BATCHES_PER_ROW = 3;
     private static final int ENTRY_ITEMS = 100_000;
-    private static final Details IN_PARIS = Details.none().withPlace(Place.of("FR-IDF"));
+    private static final EventDetails IN_PARIS = EventDetails.none().withPlace(EventPlace.of("FR-IDF"));
 
     private final ChainGateway gateway;
     private final SecretKey operator;
@@ -65,8 +65,8 @@ final class Load {
         return hash(name).hex().substring(0, 32);
     }
 
-    private Statement approved(Governed statement) {
-        return Operators.sign(statement, gateway.genesis().chainId(), "op1", operator);
+    private Statement approved(GovernanceStatement statement) {
+        return OperatorSet.sign(statement, gateway.genesis().chainId(), "op1", operator);
     }
 
     private SignedBatch sign(String author, List<Statement> statements) {
@@ -93,7 +93,9 @@ final class Load {
         List<SignedBatch> batches = new ArrayList<>();
         String shopPub = key("shop").publicKey().base64();
         batches.add(sign(
-                "shop", List.of(approved(Party.partner(id("shop"), hash("name").hex(), id("shop key"), shopPub)))));
+                "shop",
+                List.of(approved(
+                        NewPartyStatement.partner(id("shop"), hash("name").hex(), id("shop key"), shopPub)))));
         for (int i = 0; i < BRANDS; i++) {
             String brand = "brand " + i;
             String pub = key(brand).publicKey().base64();
@@ -104,20 +106,20 @@ final class Load {
             batches.add(sign(
                     brand,
                     List.of(
-                            approved(Party.brand(id(brand), brand, List.of(), id(brand + " key"), pub)),
-                            approved(new Licence(List.of(), licence, id(brand), ITEMS, until)),
-                            new Product(product, Optional.empty(), Optional.empty(), hash),
-                            new Issue(ref(i), id(brand), ITEMS, licence, product, hash))));
+                            approved(NewPartyStatement.brand(id(brand), brand, List.of(), id(brand + " key"), pub)),
+                            approved(new LicenceStatement(List.of(), licence, id(brand), ITEMS, until)),
+                            new ProductStatement(product, Optional.empty(), Optional.empty(), hash),
+                            new IssueCodesStatement(ref(i), id(brand), ITEMS, licence, product, hash))));
             for (int first = 0; first < ITEMS; first += ENTRY_ITEMS) {
-                Goods goods = items(i, first, first + ENTRY_ITEMS - 1);
-                batches.add(sign(brand, List.of(new Release(goods, Optional.empty(), Details.none()))));
+                EventGoods goods = items(i, first, first + ENTRY_ITEMS - 1);
+                batches.add(sign(brand, List.of(new ReleaseStatement(goods, Optional.empty(), EventDetails.none()))));
             }
         }
         return batches;
     }
 
-    private static Goods items(int brand, int first, int last) {
-        return Goods.items(ref(brand), Ranges.of(first, last));
+    private static EventGoods items(int brand, int first, int last) {
+        return EventGoods.items(ref(brand), IndexRanges.of(first, last));
     }
 
     /**
@@ -137,16 +139,24 @@ final class Load {
             if (nextItem[brand] > ITEMS) {
                 throw new IllegalStateException("no more items");
             }
-            signed.add(sign(author, each(brand, first, entriesEach, itemsEach, g -> new Sell(g, IN_PARIS))));
-            signed.add(sign(author, each(brand, first, entriesEach, itemsEach, g -> new Return(g, Details.none()))));
+            signed.add(sign(author, each(brand, first, entriesEach, itemsEach, g -> new SellStatement(g, IN_PARIS))));
             signed.add(sign(
-                    author, each(brand, first, entriesEach, itemsEach, g -> new Ship(g, id("shop"), Details.none()))));
+                    author,
+                    each(brand, first, entriesEach, itemsEach, g -> new ReturnStatement(g, EventDetails.none()))));
+            signed.add(sign(
+                    author,
+                    each(
+                            brand,
+                            first,
+                            entriesEach,
+                            itemsEach,
+                            g -> new ShipStatement(g, id("shop"), EventDetails.none()))));
         }
         return signed;
     }
 
     private static List<Statement> each(
-            int brand, int first, int entries, int itemsEach, Function<Goods, Statement> what) {
+            int brand, int first, int entries, int itemsEach, Function<EventGoods, Statement> what) {
         return IntStream.range(0, entries)
                 .mapToObj(i -> what.apply(items(brand, first + i * itemsEach, first + (i + 1) * itemsEach - 1)))
                 .toList();

@@ -7,13 +7,13 @@ import static com.jitrace.chain.ledger.World.party;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.checkpoint.ValidatorSet;
-import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.entry.BlockHeader;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Ship;
-import com.jitrace.chain.entry.ValidatorChange;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.ShipStatement;
+import com.jitrace.chain.entry.ValidatorChangeStatement;
 import com.jitrace.chain.ledger.World;
-import com.jitrace.chain.signing.OpenedBatch;
+import com.jitrace.chain.signing.ParsedBatch;
 import com.jitrace.chain.signing.SignedBatch;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,15 +22,15 @@ import org.junit.jupiter.api.Test;
 
 class BlockValidationTest {
     private final World world = new World();
-    private final Tip start = Tip.before(world.genesis);
+    private final ChainTip start = ChainTip.before(world.genesis);
     private final String set = world.genesis.validatorSet().hash().hex();
     private final BlockValidation succession = new BlockValidation(world.ledger, world.genesis.chainId());
 
     private BlockBuilder.Addition add(BlockBuilder draft, SignedBatch batch) {
-        return draft.add(((OpenedBatch.Opened) OpenedBatch.open(batch, world.genesis.chainId())).batch());
+        return draft.add(((ParsedBatch.Opened) ParsedBatch.open(batch, world.genesis.chainId())).batch());
     }
 
-    private Executed block() {
+    private ExecutedBlock block() {
         BlockBuilder draft = new BlockBuilder(world.ledger, start, world.state, world.time);
         assertThat(add(draft, world.batch("brand", approved(party("brand")), approved(party("shop")))))
                 .isInstanceOf(BlockBuilder.Added.class);
@@ -45,23 +45,23 @@ class BlockValidationTest {
 
     @Test
     void aProposedBlockIsAValidSuccessorWithTheSameTip() {
-        Executed block = block();
+        ExecutedBlock block = block();
         BlockValidation.Result result = succession.judge(start, world.state, block.body());
         assertThat(((BlockValidation.Valid) result).block().tip()).isEqualTo(block.tip());
-        assertThat(block.batches()).extracting(Executed.Placed::firstIndex).containsExactly(0L, 3L);
+        assertThat(block.batches()).extracting(ExecutedBlock.Placed::firstIndex).containsExactly(0L, 3L);
         assertThat(block.tip().log().size()).isEqualTo(6);
     }
 
     @Test
     void aHeartbeatBlockIsItsLeafAlone() {
-        Executed block = new BlockBuilder(world.ledger, start, world.state, world.time).close(0, "v1", set);
+        ExecutedBlock block = new BlockBuilder(world.ledger, start, world.state, world.time).close(0, "v1", set);
         assertThat(block.leaves()).hasSize(1);
         assertThat(succession.judge(start, world.state, block.body())).isInstanceOf(BlockValidation.Valid.class);
     }
 
     @Test
     void aBlockThatDoesNotFollowIsNoSuccessor() {
-        Executed block = block();
+        ExecutedBlock block = block();
         assertThat(succession.judge(block.tip(), world.state, block.body()))
                 .isInstanceOf(BlockValidation.Invalid.class);
         BlockHeader h = block.header();
@@ -87,17 +87,18 @@ class BlockValidationTest {
 
     @Test
     void aBlockIsLaterThanTheOneBefore() {
-        Executed first = block();
+        ExecutedBlock first = block();
         world.state.absorb(first.changes());
         long sameTime = first.header().time();
-        Executed same = new BlockBuilder(world.ledger, first.tip(), world.state, sameTime).close(0, "v1", set);
-        Executed later = new BlockBuilder(world.ledger, first.tip(), world.state, sameTime + 1).close(0, "v1", set);
+        ExecutedBlock same = new BlockBuilder(world.ledger, first.tip(), world.state, sameTime).close(0, "v1", set);
+        ExecutedBlock later =
+                new BlockBuilder(world.ledger, first.tip(), world.state, sameTime + 1).close(0, "v1", set);
         assertThat(((BlockValidation.Invalid) succession.judge(first.tip(), world.state, same.body())).why())
                 .contains("is not after");
         assertThat(succession.judge(first.tip(), world.state, later.body())).isInstanceOf(BlockValidation.Valid.class);
     }
 
-    private Executed next(Executed parent, String proposer, String set, SignedBatch... batches) {
+    private ExecutedBlock next(ExecutedBlock parent, String proposer, String set, SignedBatch... batches) {
         world.state.absorb(parent.changes());
         BlockBuilder draft = new BlockBuilder(
                 world.ledger, parent.tip(), world.state, parent.header().time() + 1);
@@ -107,22 +108,22 @@ class BlockValidationTest {
         return draft.close(0, proposer, set);
     }
 
-    private String why(Executed parent, Executed block) {
+    private String why(ExecutedBlock parent, ExecutedBlock block) {
         BlockValidation.Result result = succession.judge(parent.tip(), world.state, block.body());
         return result instanceof BlockValidation.Invalid invalid ? invalid.why() : "valid";
     }
 
     @Test
     void aNewValidatorMayProposeAndItsSetSignsFromTheSecondBlockOn() {
-        Vkey added = new Vkey("v2", World.publicKey("v2"));
-        var change = new ValidatorChange(List.of(), Optional.of(added.text()), Optional.empty(), 1);
+        VerificationKey added = new VerificationKey("v2", World.publicKey("v2"));
+        var change = new ValidatorChangeStatement(List.of(), Optional.of(added.text()), Optional.empty(), 1);
         String both = new ValidatorSet(List.of(world.genesis.validators().get(0), added))
                 .hash()
                 .hex();
-        Executed first = block();
-        Executed h = next(first, "v1", set, world.batch("brand", approved(change)));
+        ExecutedBlock first = block();
+        ExecutedBlock h = next(first, "v1", set, world.batch("brand", approved(change)));
         assertThat(why(first, h)).isEqualTo("valid");
-        Executed h1 = next(h, "v1", set);
+        ExecutedBlock h1 = next(h, "v1", set);
         assertThat(why(h, h1)).isEqualTo("valid");
         assertThat(why(
                         h,
@@ -133,7 +134,7 @@ class BlockValidationTest {
                                         h1.header().time())
                                 .close(0, "v2", set)))
                 .contains("stranger");
-        Executed late = next(h1, "v1", set);
+        ExecutedBlock late = next(h1, "v1", set);
         assertThat(why(h1, late)).contains("validator set");
         assertThat(why(
                         h1,
@@ -146,7 +147,7 @@ class BlockValidationTest {
                 .isEqualTo("valid");
     }
 
-    private String withHeader(Executed block, BlockHeader header) {
+    private String withHeader(ExecutedBlock block, BlockHeader header) {
         List<byte[]> leaves = new ArrayList<>(block.leaves());
         leaves.set(leaves.size() - 1, header.leaf());
         return invalid(leaves);
@@ -165,7 +166,7 @@ class BlockValidationTest {
             assertThat(succession.judge(start, world.state, changed)).isInstanceOf(BlockValidation.Invalid.class);
         }
         BlockBuilder draft = new BlockBuilder(world.ledger, start, world.state, world.time);
-        assertThat(add(draft, world.batch("brand", new Ship(items(0, 0), SHOP, Details.none()))))
+        assertThat(add(draft, world.batch("brand", new ShipStatement(items(0, 0), SHOP, EventDetails.none()))))
                 .isInstanceOf(BlockBuilder.Rejected.class);
         assertThat(draft.isEmpty()).isTrue();
     }

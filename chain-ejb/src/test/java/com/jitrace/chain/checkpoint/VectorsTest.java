@@ -3,9 +3,9 @@ package com.jitrace.chain.checkpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.merkle.DomainSeparationTag;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.LogTree;
-import com.jitrace.chain.merkle.Tag;
+import com.jitrace.chain.merkle.MerkleLogTree;
 import com.jitrace.chain.signing.SecretKey;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -33,8 +33,8 @@ class VectorsTest {
     }
 
     static Genesis genesis() {
-        List<Vkey> validators = IntStream.rangeClosed(1, 4)
-                .mapToObj(i -> new Vkey("v" + i + ".example.com/jitrace", seed(i).publicKey()))
+        List<VerificationKey> validators = IntStream.rangeClosed(1, 4)
+                .mapToObj(i -> new VerificationKey("v" + i + ".example.com/jitrace", seed(i).publicKey()))
                 .toList();
         return new Genesis(
                 0,
@@ -57,7 +57,7 @@ class VectorsTest {
         assertThat(genesis().quorum()).isEqualTo(3);
         int[] quorums = IntStream.rangeClosed(1, 7)
                 .map(n -> new ValidatorSet(IntStream.rangeClosed(1, n)
-                                .mapToObj(i -> new Vkey("v" + i, seed(i).publicKey()))
+                                .mapToObj(i -> new VerificationKey("v" + i, seed(i).publicKey()))
                                 .toList())
                         .quorum())
                 .toArray();
@@ -68,20 +68,20 @@ class VectorsTest {
     void aBatchIsSignedOverItsHeader() {
         String unsigned = "{\"author\":\"B1\",\"chain\":\"" + CHAIN + "\",\"count\":1,\"key\":\"k1\",\"n\":\"" + NONCE
                 + "\",\"notAfter\":1767225900000,\"root\":\""
-                + LogTree.leafHash(bytes(ENTRY)).hex() + "\",\"t\":\"batch\"}";
+                + MerkleLogTree.leafHash(bytes(ENTRY)).hex() + "\",\"t\":\"batch\"}";
         byte[] canonical = CanonicalJson.parse(bytes(unsigned)).canonical();
-        assertThat(Hash.tagged(Tag.BATCH, canonical).hex())
+        assertThat(Hash.tagged(DomainSeparationTag.BATCH, canonical).hex())
                 .isEqualTo("ea46316bf0f42c8d92b35c3f798b7fe318a0299816dcad28362108dd9edc3eab");
         assertThat(seed(7).publicKey()).hasToString("ea4a6c63e29c520abef5507b132ec5f9954776aebebe7b92421eea691446d22c");
-        byte[] signature = seed(7).sign(Tag.BATCH.before(canonical));
+        byte[] signature = seed(7).sign(DomainSeparationTag.BATCH.before(canonical));
         assertThat(java.util.Base64.getEncoder().encodeToString(signature)).isEqualTo(SIG);
     }
 
     @Test
     void theLogRootCoversBatchEntryAndBlock() {
-        assertThat(LogTree.root(leaves()).hex())
+        assertThat(MerkleLogTree.root(leaves()).hex())
                 .isEqualTo("d7d19d9e29f47639d34629f0bedcf587858b5d8a82551056ec15a340c7377518");
-        assertThat(leaves().stream().map(l -> LogTree.leafHash(l).hex()))
+        assertThat(leaves().stream().map(l -> MerkleLogTree.leafHash(l).hex()))
                 .containsExactly(
                         "6ea9b7245afa22bba9dbffb67d8b4f4de1467735fe659724ac631be9785aa7ea",
                         "44e3b8c39d6f9e97b64848e92863609d2878c76d2ce83eb03f8a3f6310e93490",
@@ -92,11 +92,11 @@ class VectorsTest {
 
     @Test
     void threeOfFourValidatorsMakeACertificate() {
-        CheckpointText text = new CheckpointText("chain.example.com/jitrace", 3, LogTree.root(leaves()));
-        Certificate certificate = new Certificate(
+        CheckpointText text = new CheckpointText("chain.example.com/jitrace", 3, MerkleLogTree.root(leaves()));
+        CheckpointCertificate certificate = new CheckpointCertificate(
                 text,
                 IntStream.rangeClosed(1, 3)
-                        .mapToObj(i -> SignatureLine.sign(text.text(), "v" + i + ".example.com/jitrace", seed(i)))
+                        .mapToObj(i -> NoteSignatureLine.sign(text.text(), "v" + i + ".example.com/jitrace", seed(i)))
                         .toList());
         String note = """
                 chain.example.com/jitrace
@@ -108,17 +108,17 @@ class VectorsTest {
                 — v3.example.com/jitrace l/FoWtOAXl+Pxon0BZzRx9Z6pnBpK+XY6tercEyHTauEX+2A302ouwRaox6znmT+XRLJPoIUrbK6nX9sV+47cC6lYwI=
                 """;
         assertThat(certificate.note()).isEqualTo(note);
-        assertThat(Certificate.parse(note)).contains(certificate);
+        assertThat(CheckpointCertificate.parse(note)).contains(certificate);
         assertThat(certificate.certifiedBy(genesis().validatorSet())).isTrue();
     }
 
     @Test
     void aRepeatedSignatureIsCountedOnceAndAWrongOneNotAtAll() {
-        CheckpointText text = new CheckpointText("chain.example.com/jitrace", 3, LogTree.root(leaves()));
-        SignatureLine one = SignatureLine.sign(text.text(), "v1.example.com/jitrace", seed(1));
-        SignatureLine stranger = SignatureLine.sign(text.text(), "v2.example.com/jitrace", seed(5));
-        SignatureLine other = SignatureLine.sign("another text\n", "v3.example.com/jitrace", seed(3));
-        Certificate certificate = new Certificate(text, List.of(one, one, one, stranger, other));
+        CheckpointText text = new CheckpointText("chain.example.com/jitrace", 3, MerkleLogTree.root(leaves()));
+        NoteSignatureLine one = NoteSignatureLine.sign(text.text(), "v1.example.com/jitrace", seed(1));
+        NoteSignatureLine stranger = NoteSignatureLine.sign(text.text(), "v2.example.com/jitrace", seed(5));
+        NoteSignatureLine other = NoteSignatureLine.sign("another text\n", "v3.example.com/jitrace", seed(3));
+        CheckpointCertificate certificate = new CheckpointCertificate(text, List.of(one, one, one, stranger, other));
         assertThat(certificate.signers(genesis().validatorSet())).containsExactly("v1.example.com/jitrace");
         assertThat(certificate.certifiedBy(genesis().validatorSet())).isFalse();
     }

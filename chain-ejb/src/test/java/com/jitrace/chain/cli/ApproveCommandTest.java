@@ -2,9 +2,9 @@ package com.jitrace.chain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.entry.Approval;
-import com.jitrace.chain.entry.Licence;
-import com.jitrace.chain.signing.Operators;
+import com.jitrace.chain.entry.LicenceStatement;
+import com.jitrace.chain.entry.OperatorApproval;
+import com.jitrace.chain.signing.OperatorSet;
 import com.jitrace.chain.signing.SecretKey;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -26,7 +26,7 @@ class ApproveCommandTest {
 
     @Test
     void theToolsSignatureIsTheOperatorsSignatureOverTheStatement() throws IOException {
-        Licence licence = new Licence(List.of(), "a".repeat(32), "b".repeat(32), 500, 9);
+        LicenceStatement licence = new LicenceStatement(List.of(), "a".repeat(32), "b".repeat(32), 500, 9);
         Path asked = write(
                 "ask.json",
                 "{\"chain\":\"" + CHAIN + "\",\"s\":[{\"body\":" + licence.body() + ",\"t\":\"licence\"}]}");
@@ -35,13 +35,15 @@ class ApproveCommandTest {
                 ApproveCommand.run(asked, write("seed", "00".repeat(32)), new PrintStream(out), new PrintStream(out));
         String last = out.toString(StandardCharsets.UTF_8).lines().reduce("", (a, b) -> b);
         assertThat(exit).isZero();
-        Operators one = new Operators(Map.of("op9", SECRET.publicKey()), 1);
-        assertThat(one.approve(licence.withApprovals(List.of(new Approval("op9", last))), CHAIN))
+        OperatorSet one = new OperatorSet(Map.of("op9", SECRET.publicKey()), 1);
+        assertThat(one.approve(licence.withApprovals(List.of(new OperatorApproval("op9", last))), CHAIN))
                 .isTrue();
-        assertThat(one.signed(licence, CHAIN, new Approval("op9", last))).isTrue();
-        Licence more = new Licence(List.of(), "a".repeat(32), "b".repeat(32), 501, 9);
-        assertThat(one.signed(more, CHAIN, new Approval("op9", last))).isFalse();
-        assertThat(one.signed(licence, CHAIN, new Approval("stranger", last))).isFalse();
+        assertThat(one.signed(licence, CHAIN, new OperatorApproval("op9", last)))
+                .isTrue();
+        LicenceStatement more = new LicenceStatement(List.of(), "a".repeat(32), "b".repeat(32), 501, 9);
+        assertThat(one.signed(more, CHAIN, new OperatorApproval("op9", last))).isFalse();
+        assertThat(one.signed(licence, CHAIN, new OperatorApproval("stranger", last)))
+                .isFalse();
     }
 
     @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.adapter.rocksdb.StateAudit;
 import com.jitrace.chain.wiring.ChainNode;
-import com.jitrace.chain.wiring.Settings;
+import com.jitrace.chain.wiring.NodeSettings;
 import com.jitrace.rules.TestSeed;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -61,7 +61,7 @@ class ChangedByteIT {
     static void aNodeThatRanTwice() throws Exception {
         Path home = folder.resolve("home");
         for (int run = 0; run < 2; run++) {
-            try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+            try (ChainNode opened = ChainNode.open(NodeSettings.at(home))) {
                 SmallChain chain = new SmallChain(opened.node(), home);
                 if (run == 0) {
                     chain.begin();
@@ -77,7 +77,7 @@ class ChangedByteIT {
     private static Said verify(Path chain) {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
-        int code = VerifyCommand.of(List.of(chain.toString()), out, Progress.silent())
+        int code = VerifyCommand.of(List.of(chain.toString()), out, VerificationProgress.silent())
                 .orElseThrow()
                 .run();
         return new Said(code, printed.toString(StandardCharsets.UTF_8));

@@ -3,13 +3,13 @@ package com.jitrace.chain.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.chain.adapter.http.Answer;
-import com.jitrace.chain.adapter.http.LoneServer;
-import com.jitrace.chain.adapter.http.ReadAccess;
-import com.jitrace.chain.adapter.http.ReadInterface;
-import com.jitrace.chain.wiring.Auditors;
+import com.jitrace.chain.adapter.http.ChainHttpApi;
+import com.jitrace.chain.adapter.http.ChainReadAccess;
+import com.jitrace.chain.adapter.http.HttpAnswer;
+import com.jitrace.chain.adapter.http.StandaloneHttpServer;
+import com.jitrace.chain.wiring.AdmittedAuditors;
 import com.jitrace.chain.wiring.ChainNode;
-import com.jitrace.chain.wiring.Settings;
+import com.jitrace.chain.wiring.NodeSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -41,13 +41,13 @@ class ClosedChainTest {
     static Path home;
 
     private static ChainNode opened;
-    private static ReadInterface reads;
+    private static ChainHttpApi reads;
 
     @BeforeAll
     static void aNodeWithOneBlock() throws Exception {
-        opened = ChainNode.open(Settings.at(home));
+        opened = ChainNode.open(NodeSettings.at(home));
         assertThat(opened.node().awaitBlockAfter(0, 60_000)).isTrue();
-        reads = new ReadInterface(opened.node(), access("true"));
+        reads = new ChainHttpApi(opened.node(), access("true"));
     }
 
     @AfterAll
@@ -55,14 +55,14 @@ class ClosedChainTest {
         opened.close();
     }
 
-    private static ReadAccess access(String closed) {
-        return Settings.readAccess(
+    private static ChainReadAccess access(String closed) {
+        return NodeSettings.readAccess(
                 new Properties(), Map.of("JITRACE_HOME", home.toString(), "JITRACE_CHAIN_CLOSED", closed));
     }
 
-    private static Answer ask(String path, String token) {
+    private static HttpAnswer ask(String path, String token) {
         return reads.answer(
-                "GET", "/chain/" + path, "from=1", name -> name.equals(ReadAccess.TOKEN_HEADER) ? token : "");
+                "GET", "/chain/" + path, "from=1", name -> name.equals(ChainReadAccess.TOKEN_HEADER) ? token : "");
     }
 
     private static String auditors(int exitCode, String... words) {
@@ -95,11 +95,11 @@ class ClosedChainTest {
         for (String path : CLOSED) {
             assertThat(ask(path, token))
                     .as(path)
-                    .extracting(Answer::status, Answer::cacheControl)
+                    .extracting(HttpAnswer::status, HttpAnswer::cacheControl)
                     .containsExactly(200, "no-store");
         }
         assertThat(ask("blocks/1", token + "0").status()).isEqualTo(403);
-        assertThat(new Auditors(home, Clock.offset(Clock.systemUTC(), Duration.ofDays(1))).admits(token))
+        assertThat(new AdmittedAuditors(home, Clock.offset(Clock.systemUTC(), Duration.ofDays(1))).admits(token))
                 .isFalse();
         assertThat(auditors(0)).contains("customs until ");
         auditors(0, "dismiss", "customs");
@@ -110,12 +110,12 @@ class ClosedChainTest {
     @Test
     void aTokenGoesOnlyToItsOwnNode() throws IOException {
         String token = auditors(0, "admit", "insurer", "30");
-        try (LoneServer server = new LoneServer(reads, 0)) {
+        try (StandaloneHttpServer server = new StandaloneHttpServer(reads, 0)) {
             String address = "http://127.0.0.1:" + server.port();
             Duration patience = Duration.ofMinutes(1);
-            assertThat(new UrlSource(address, patience, address + "/=" + token).blocks(1))
+            assertThat(new UrlChainSource(address, patience, address + "/=" + token).blocks(1))
                     .isNotEmpty();
-            assertThatThrownBy(() -> new UrlSource(address, patience, address + "/other=" + token).blocks(1))
+            assertThatThrownBy(() -> new UrlChainSource(address, patience, address + "/other=" + token).blocks(1))
                     .hasMessageContaining("JITRACE_CHAIN_TOKENS=" + address);
         }
     }

@@ -2,14 +2,14 @@ package com.jitrace.chain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.checkpoint.Certificate;
-import com.jitrace.chain.epoch.Succession;
-import com.jitrace.chain.gateway.Standstill;
+import com.jitrace.chain.checkpoint.CheckpointCertificate;
+import com.jitrace.chain.epoch.ValidatorSuccession;
+import com.jitrace.chain.gateway.ChainStandstill;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.wiring.ChainNode;
-import com.jitrace.chain.wiring.NewMember;
-import com.jitrace.chain.wiring.NewNetwork;
-import com.jitrace.chain.wiring.Settings;
+import com.jitrace.chain.wiring.MemberFolderCreator;
+import com.jitrace.chain.wiring.NetworkFolderCreator;
+import com.jitrace.chain.wiring.NodeSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -36,7 +36,7 @@ class CopyCommandsIT {
     private int run(Object... words) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        int code = CopyCommands.run(
+        int code = ChainCopyCommands.run(
                         Arrays.stream(words).map(String::valueOf).toList(),
                         new PrintStream(out, true, StandardCharsets.UTF_8),
                         new PrintStream(errors, true, StandardCharsets.UTF_8))
@@ -77,7 +77,7 @@ class CopyCommandsIT {
         Path home = folder.resolve("home");
         long copiedHeight;
         Path copy;
-        try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(home))) {
             SmallChain chain = new SmallChain(opened.node(), home);
             chain.allowed("brand", chain.approved(World.party("brand")));
             copiedHeight = opened.node().head().height();
@@ -91,7 +91,7 @@ class CopyCommandsIT {
         assertThat(run("since", copiedHeight + 1, home, copy)).isEqualTo(1);
         assertThat(refusal).contains("ends below block");
 
-        try (ChainNode opened = ChainNode.open(Settings.at(copy))) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(copy))) {
             assertThat(opened.node().head().height()).isEqualTo(copiedHeight);
             assertThat(opened.node().head().haltReason())
                     .as("the copy alone never votes")
@@ -99,14 +99,14 @@ class CopyCommandsIT {
         }
         assertThat(run("renew", copy)).as(refusal).isZero();
         assertThat(said).contains("goes on at height " + (copiedHeight + 1) + " in epoch 1");
-        try (ChainNode opened = ChainNode.open(Settings.at(copy))) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(copy))) {
             SmallChain chain = new SmallChain(opened.node(), copy);
             chain.allowed("third", chain.approved(World.party("third")));
             chain.awaitPublished();
-            Certificate newest = Certificate.parse(
+            CheckpointCertificate newest = CheckpointCertificate.parse(
                             opened.node().checkpoint().orElseThrow().checkpoint())
                     .orElseThrow();
-            assertThat(Succession.parse(opened.node().succession().canonical())
+            assertThat(ValidatorSuccession.parse(opened.node().succession().canonical())
                             .sets(opened.node().genesis()))
                     .as("a reader finds from the first key to the new one")
                     .extracting(newest::certifiedBy)
@@ -128,7 +128,7 @@ class CopyCommandsIT {
         Path home = folder.resolve("home");
         long copiedHeight;
         Path copy;
-        try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(home))) {
             SmallChain chain = new SmallChain(opened.node(), home);
             chain.allowed("brand", chain.approved(World.party("brand")));
             copiedHeight = opened.node().head().height();
@@ -142,7 +142,7 @@ class CopyCommandsIT {
         assertThat(said).startsWith("adopted up to ");
         assertThat(run("renew", copy)).as(refusal).isZero();
 
-        try (ChainNode opened = ChainNode.open(Settings.at(copy))) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(copy))) {
             SmallChain chain = new SmallChain(opened.node(), copy);
             chain.allowed("third", chain.approved(World.party("third")));
         }
@@ -157,7 +157,7 @@ class CopyCommandsIT {
                         Optional.empty(),
                         Optional.empty(),
                         System.out,
-                        Progress.onStandardError())
+                        VerificationProgress.onStandardError())
                 .run();
     }
 
@@ -165,18 +165,18 @@ class CopyCommandsIT {
     void anOlderChainThanTheDatabaseHasSeenSignsNothing() throws Exception {
         Path home = folder.resolve("home");
         long height;
-        try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(home))) {
             SmallChain chain = new SmallChain(opened.node(), home);
             chain.allowed("brand", chain.approved(World.party("brand")));
             height = opened.node().head().height();
         }
-        try (ChainNode opened = ChainNode.open(new Settings(home, "x.test/y", false, 1, height + 1))) {
+        try (ChainNode opened = ChainNode.open(new NodeSettings(home, "x.test/y", false, 1, height + 1))) {
             assertThat(opened.node().head().haltReason())
                     .hasValueSatisfying(why ->
                             assertThat(why).contains("ends at height " + height, "has seen height " + (height + 1)));
             assertThat(opened.node().head().height()).isEqualTo(height);
         }
-        try (ChainNode opened = ChainNode.open(new Settings(home, "x.test/y", false, 1, height))) {
+        try (ChainNode opened = ChainNode.open(new NodeSettings(home, "x.test/y", false, 1, height))) {
             assertThat(opened.node().head().haltReason()).isEmpty();
         }
     }
@@ -187,7 +187,7 @@ class CopyCommandsIT {
         List<Path> homes = Stream.concat(
                         Stream.of(home), Stream.of("2", "3", "4").map(name -> home.resolve("validators/" + name)))
                 .toList();
-        NewNetwork.create(homes, "x.test/y", 2);
+        NetworkFolderCreator.create(homes, "x.test/y", 2);
         assertThat(run("extent", home, 0)).as(refusal).isZero();
         Files.writeString(home.resolve("chain/watermark"), said.strip().substring("watermark ".length()));
         String ports = Files.readString(home.resolve("chain/network.json"));
@@ -201,7 +201,7 @@ class CopyCommandsIT {
     @Test
     void aChainWithNodesElsewhereDoesNotGoOnFromACopy() throws IOException {
         Path home = folder.resolve("home");
-        NewNetwork.create(List.of(home, folder.resolve("elsewhere")), "x.test/y", 1);
+        NetworkFolderCreator.create(List.of(home, folder.resolve("elsewhere")), "x.test/y", 1);
         assertThat(run("renew", home)).isEqualTo(2);
         assertThat(refusal).contains("v2.x.test/y", "may have newer blocks", "chain.jar forget");
         assertThat(home.resolve("chain/epochs")).doesNotExist();
@@ -210,38 +210,38 @@ class CopyCommandsIT {
     @Test
     void aFollowerJoinsARenewedChainAndCatchesUp() throws Exception {
         Path home = folder.resolve("home");
-        try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(home))) {
             SmallChain chain = new SmallChain(opened.node(), home);
             chain.allowed("brand", chain.approved(World.party("brand")));
         }
         String lost = follower(folder.resolve("lost"), home);
         assertThat(run("renew", home)).isEqualTo(2);
-        NewMember.forget(home, lost);
+        MemberFolderCreator.forget(home, lost);
         assertThat(run("renew", home)).as(refusal).isZero();
 
         Path second = folder.resolve("second");
         follower(second, home);
-        try (ChainNode first = ChainNode.open(Settings.at(home));
-                ChainNode following = ChainNode.open(Settings.at(second))) {
+        try (ChainNode first = ChainNode.open(NodeSettings.at(home));
+                ChainNode following = ChainNode.open(NodeSettings.at(second))) {
             SmallChain chain = new SmallChain(first.node(), home);
             chain.allowed("shop", chain.approved(World.party("shop")));
             assertThat(following.node().awaitBlockAfter(first.node().head().height() - 1, 60_000))
                     .isTrue();
             assertThat(following.node().network().standstill())
-                    .isNotEqualTo(Optional.of(new Standstill.NobodyOrders()));
+                    .isNotEqualTo(Optional.of(new ChainStandstill.NobodyOrders()));
         }
     }
 
     private static String follower(Path home, Path member) throws IOException {
-        NewMember.Joined joined = NewMember.join(home, member);
-        NewMember.tell(member, joined.vkey().name(), joined.order(), joined.peer());
+        MemberFolderCreator.Joined joined = MemberFolderCreator.join(home, member);
+        MemberFolderCreator.tell(member, joined.vkey().name(), joined.order(), joined.peer());
         return joined.vkey().name();
     }
 
     @Test
     void withoutTheOperatorsSeedsTheDocumentWaitsForThem() throws IOException {
         Path home = folder.resolve("home");
-        NewNetwork.create(
+        NetworkFolderCreator.create(
                 List.of(home, home.resolve("validators/2"), home.resolve("validators/3"), home.resolve("validators/4")),
                 "x.test/y",
                 3);

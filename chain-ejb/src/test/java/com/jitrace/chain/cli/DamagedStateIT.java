@@ -3,7 +3,7 @@ package com.jitrace.chain.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.wiring.ChainNode;
-import com.jitrace.chain.wiring.Settings;
+import com.jitrace.chain.wiring.NodeSettings;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -59,7 +59,7 @@ class DamagedStateIT {
 
     private static long fill(Path home) throws Exception {
         for (int i = 0; i < 3; i++) {
-            try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+            try (ChainNode opened = ChainNode.open(NodeSettings.at(home))) {
                 SmallChain chain = new SmallChain(opened.node(), home);
                 if (i == 0) {
                     chain.begin();
@@ -75,7 +75,7 @@ class DamagedStateIT {
 
     private static String outcome(Path home, long height) throws Exception {
         String said;
-        try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(home))) {
             said = opened.node()
                     .head()
                     .haltReason()
@@ -90,11 +90,11 @@ class DamagedStateIT {
                     : "WRONG words: " + e;
         }
         if (said.isEmpty()) {
-            Verification.Result result = verify(home);
+            ChainVerification.Result result = verify(home);
             // RocksDB verifies a part of a file when it reads it; that part was not read yet
-            said = result instanceof Verification.Sound
+            said = result instanceof ChainVerification.Sound
                     ? "made again"
-                    : result instanceof Verification.Corrupt corrupt
+                    : result instanceof ChainVerification.Corrupt corrupt
                                     && corrupt.where().contains("checksum mismatch")
                             ? "is an error where it is read: " + corrupt.where()
                             : "WRONG state: " + result;
@@ -102,10 +102,10 @@ class DamagedStateIT {
         return said;
     }
 
-    private static Verification.Result verify(Path home) throws Exception {
-        try (FolderSource source = new FolderSource(home);
-                Workplace workplace = Workplace.temporary()) {
-            return new Verification(source, workplace, Progress.silent()).run();
+    private static ChainVerification.Result verify(Path home) throws Exception {
+        try (FolderChainSource source = new FolderChainSource(home);
+                VerificationWorkFolder workplace = VerificationWorkFolder.temporary()) {
+            return new ChainVerification(source, workplace, VerificationProgress.silent()).run();
         }
     }
 

@@ -2,10 +2,10 @@ package com.jitrace.chain.cli;
 
 import org.junit.jupiter.api.Tag;
 
-/** Changes every byte of a dossier, where {@link DossierCheckTest} takes a sample. */
+/** Changes every byte of a dossier, where {@link DossierVerifierTest} takes a sample. */
 @Tag("deep-chain")
 @Tag("computing")
-class EveryDossierByteIT extends DossierCheckTest {
+class EveryDossierByteIT extends DossierVerifierTest {
     @Override
     int stepBytes() {
         return 1;

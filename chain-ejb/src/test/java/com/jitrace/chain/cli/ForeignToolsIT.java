@@ -3,12 +3,12 @@ package com.jitrace.chain.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.jitrace.chain.adapter.http.LoneServer;
-import com.jitrace.chain.adapter.http.ReadInterface;
+import com.jitrace.chain.adapter.http.ChainHttpApi;
+import com.jitrace.chain.adapter.http.StandaloneHttpServer;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.wiring.ChainNode;
+import com.jitrace.chain.wiring.NodeSettings;
 import com.jitrace.chain.wiring.OwnPorts;
-import com.jitrace.chain.wiring.Settings;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,8 +37,8 @@ class ForeignToolsIT {
         assumeTrue(
                 Files.isExecutable(GO) && Files.isDirectory(SUMDB),
                 "not present: Debian's golang-go and golang-golang-x-mod-dev");
-        try (ChainNode opened = ChainNode.open(Settings.at(home));
-                LoneServer server = new LoneServer(new ReadInterface(opened.node()), 0)) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(home));
+                StandaloneHttpServer server = new StandaloneHttpServer(new ChainHttpApi(opened.node()), 0)) {
             SmallChain chain = new SmallChain(opened.node(), home);
             chain.begin();
             chain.parties("party ", PARTIES);
@@ -63,7 +63,7 @@ class ForeignToolsIT {
         List<ChainNode> opened = new ArrayList<>();
         try {
             for (Path one : homes) {
-                opened.add(ChainNode.open(new Settings(one, "foreign.test/jitrace", false)));
+                opened.add(ChainNode.open(new NodeSettings(one, "foreign.test/jitrace", false)));
             }
             Node node = opened.get(0).node();
             while (node.head().height() == 0) {
@@ -72,7 +72,7 @@ class ForeignToolsIT {
             SmallChain chain = new SmallChain(node, homes.get(0));
             chain.parties("party ", 200);
             chain.awaitPublished();
-            try (LoneServer server = new LoneServer(new ReadInterface(node), 0);
+            try (StandaloneHttpServer server = new StandaloneHttpServer(new ChainHttpApi(node), 0);
                     Thinned thinned = new Thinned(server.port(), 2)) {
                 String said = go("http://127.0.0.1:" + server.port(), 0);
                 said.lines().forEach(line -> System.out.println("Go, four validators: " + line));

@@ -2,7 +2,7 @@ package com.jitrace.chain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.wiring.NewNetwork;
+import com.jitrace.chain.wiring.NetworkFolderCreator;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -26,7 +26,7 @@ class MemberCommandTest {
 
     @BeforeEach
     void network() throws IOException {
-        NewNetwork.create(List.of(home("v1"), home("v2"), home("v3"), home("v4")), "test/net", 1);
+        NetworkFolderCreator.create(List.of(home("v1"), home("v2"), home("v3"), home("v4")), "test/net", 1);
     }
 
     private Path home(String name) {

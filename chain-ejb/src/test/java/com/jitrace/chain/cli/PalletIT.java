@@ -7,31 +7,31 @@ import static com.jitrace.chain.ledger.World.SHOP;
 import static com.jitrace.chain.ledger.World.party;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.adapter.http.Answer;
-import com.jitrace.chain.adapter.http.ReadInterface;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.adapter.http.ChainHttpApi;
+import com.jitrace.chain.adapter.http.HttpAnswer;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Licence;
-import com.jitrace.chain.entry.Place;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Receive;
-import com.jitrace.chain.entry.Release;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.EventPlace;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.LicenceStatement;
+import com.jitrace.chain.entry.ReceiveStatement;
+import com.jitrace.chain.entry.ReleaseStatement;
+import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.gateway.Outcome;
+import com.jitrace.chain.gateway.BatchOutcome;
+import com.jitrace.chain.ledger.ExecutionTime;
 import com.jitrace.chain.ledger.Ledger;
-import com.jitrace.chain.ledger.Moment;
-import com.jitrace.chain.ledger.Overlay;
+import com.jitrace.chain.ledger.StateOverlay;
 import com.jitrace.chain.ledger.World;
-import com.jitrace.chain.merkle.ItemTree;
+import com.jitrace.chain.merkle.ItemMerkleTree;
 import com.jitrace.chain.node.MemoryState;
 import com.jitrace.chain.node.Node;
-import com.jitrace.chain.signing.OpenedBatch;
+import com.jitrace.chain.signing.ParsedBatch;
 import com.jitrace.chain.signing.SignedBatch;
 import com.jitrace.chain.wiring.ChainNode;
-import com.jitrace.chain.wiring.Settings;
+import com.jitrace.chain.wiring.NodeSettings;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -76,7 +76,7 @@ class PalletIT {
                 scattered.add(index);
             }
         }
-        try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(home))) {
             Node node = opened.node();
             SmallChain chain = new SmallChain(node, home);
             play(chain);
@@ -88,7 +88,8 @@ class PalletIT {
     }
 
     private void play(SmallChain chain) throws InterruptedException {
-        Licence licence = new Licence(List.of(), LICENCE, BRAND, CODES, System.currentTimeMillis() + 9_000_000_000L);
+        LicenceStatement licence =
+                new LicenceStatement(List.of(), LICENCE, BRAND, CODES, System.currentTimeMillis() + 9_000_000_000L);
         step("brand", chain.allowed("brand", chain.approved(party("brand"))));
         step("shop", chain.allowed("shop", chain.approved(party("shop"))));
         step(
@@ -97,28 +98,30 @@ class PalletIT {
                         "brand",
                         chain.approved(licence),
                         World.product(),
-                        World.auth(World.AUTH_SHOP, SHOP, Act.RECEIVE)));
+                        World.auth(World.AUTH_SHOP, SHOP, AuthorisedAct.RECEIVE)));
         step("issue 10,000,000 codes", chain.allowed("brand", World.issue(REF, CODES)));
-        List<Goods> pallet = List.of(World.items(PALLET_FIRST, PALLET_FIRST + PALLET - 1));
+        List<EventGoods> pallet = List.of(World.items(PALLET_FIRST, PALLET_FIRST + PALLET - 1));
         move(chain, "contiguous pallet of 10,000", pallet);
         move(chain, "10,000 scattered items", scattered());
     }
 
-    private void move(SmallChain chain, String what, List<Goods> goods) throws InterruptedException {
-        Details shop = Details.none().withAuth(World.AUTH_SHOP).withPlace(Place.of("FR-IDF"));
-        step("release " + what, all(chain, "brand", goods, g -> new Release(g, Optional.empty(), Details.none())));
-        step("ship " + what, all(chain, "brand", goods, g -> new Ship(g, SHOP, Details.none())));
-        step("receive " + what, all(chain, "shop", goods, g -> new Receive(g, shop)));
+    private void move(SmallChain chain, String what, List<EventGoods> goods) throws InterruptedException {
+        EventDetails shop = EventDetails.none().withAuth(World.AUTH_SHOP).withPlace(EventPlace.of("FR-IDF"));
+        step(
+                "release " + what,
+                all(chain, "brand", goods, g -> new ReleaseStatement(g, Optional.empty(), EventDetails.none())));
+        step("ship " + what, all(chain, "brand", goods, g -> new ShipStatement(g, SHOP, EventDetails.none())));
+        step("receive " + what, all(chain, "shop", goods, g -> new ReceiveStatement(g, shop)));
     }
 
     private static SignedBatch all(
-            SmallChain chain, String author, List<Goods> goods, Function<Goods, Statement> statement)
+            SmallChain chain, String author, List<EventGoods> goods, Function<EventGoods, Statement> statement)
             throws InterruptedException {
         return chain.allowed(author, goods.stream().map(statement).toList());
     }
 
-    private List<Goods> scattered() {
-        List<Goods> goods = new ArrayList<>();
+    private List<EventGoods> scattered() {
+        List<EventGoods> goods = new ArrayList<>();
         List<Integer> all = List.copyOf(scattered);
         for (int from = 0; from < all.size(); from += SCATTERED_PER_ENTRY) {
             StringBuilder ranges = new StringBuilder();
@@ -131,7 +134,7 @@ class PalletIT {
                     run = i;
                 }
             }
-            goods.add(Goods.items(REF, Ranges.parse(ranges.toString())));
+            goods.add(EventGoods.items(REF, IndexRanges.parse(ranges.toString())));
         }
         return goods;
     }
@@ -142,18 +145,18 @@ class PalletIT {
 
     /** Executes the same batches again on overlays, and counts what each one writes. */
     private void measure(Node node) {
-        Overlay state = new Overlay(new MemoryState().state());
+        StateOverlay state = new StateOverlay(new MemoryState().state());
         Ledger.begin(state, node.genesis());
         state.seal();
-        Ledger ledger = new Ledger(OpenedBatch::signedBy);
+        Ledger ledger = new Ledger(ParsedBatch::signedBy);
         for (Step step : steps) {
-            OpenedBatch batch = ((OpenedBatch.Opened)
-                            OpenedBatch.open(step.batch(), node.genesis().chainId()))
+            ParsedBatch batch = ((ParsedBatch.Opened)
+                            ParsedBatch.open(step.batch(), node.genesis().chainId()))
                     .batch();
-            Outcome.Final place = (Outcome.Final) node.outcome(batch.batchId());
-            Overlay changes = new Overlay(state);
+            BatchOutcome.Final place = (BatchOutcome.Final) node.outcome(batch.batchId());
+            StateOverlay changes = new StateOverlay(state);
             long begun = System.nanoTime();
-            assertThat(ledger.execute(batch, changes, new Moment(place.height(), place.time())))
+            assertThat(ledger.execute(batch, changes, new ExecutionTime(place.height(), place.time())))
                     .isEmpty();
             changes.seal();
             double millis = (System.nanoTime() - begun) / 1e6;
@@ -171,9 +174,9 @@ class PalletIT {
         }
     }
 
-    private static long bytes(ItemTree.Node node) {
+    private static long bytes(ItemMerkleTree.Node node) {
         return KEY_BYTES
-                + (node instanceof ItemTree.Uniform uniform
+                + (node instanceof ItemMerkleTree.Uniform uniform
                         ? 1 + uniform.value().length()
                         : FORK_BYTES);
     }
@@ -181,7 +184,7 @@ class PalletIT {
     /** Writes the genesis and 20,000 served state bundles to a file, one per line. */
     private Path bundles(Node node) throws IOException {
         Path file = home.resolve("bundles.jsonl");
-        ReadInterface reads = new ReadInterface(node);
+        ChainHttpApi reads = new ChainHttpApi(node);
         long begun = System.nanoTime();
         int largest = 0;
         List<Integer> indices = new ArrayList<>(scattered);
@@ -191,7 +194,7 @@ class PalletIT {
         try (OutputStream out = Files.newOutputStream(file)) {
             out.write(node.genesis().canonical());
             for (int index : indices) {
-                Answer answer = reads.answer("GET", "/chain/state/item/" + REF + "/" + index, "");
+                HttpAnswer answer = reads.answer("GET", "/chain/state/item/" + REF + "/" + index, "");
                 assertThat(answer.status()).isEqualTo(200);
                 byte[] bundle = answer.body();
                 CanonicalJson item =

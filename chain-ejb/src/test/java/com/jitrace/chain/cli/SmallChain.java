@@ -8,19 +8,19 @@ import static com.jitrace.chain.ledger.World.id;
 import static com.jitrace.chain.ledger.World.key;
 import static com.jitrace.chain.ledger.World.party;
 
-import com.jitrace.chain.entry.Act;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Governed;
-import com.jitrace.chain.entry.Licence;
-import com.jitrace.chain.entry.Release;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.GovernanceStatement;
+import com.jitrace.chain.entry.LicenceStatement;
+import com.jitrace.chain.entry.ReleaseStatement;
+import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.gateway.Outcome;
-import com.jitrace.chain.gateway.Submission;
+import com.jitrace.chain.gateway.BatchOutcome;
+import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.Operators;
+import com.jitrace.chain.signing.OperatorSet;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
 import com.jitrace.chain.wiring.SeedFile;
@@ -54,15 +54,15 @@ final class SmallChain {
                         statements);
     }
 
-    Statement approved(Governed statement) {
-        return Operators.sign(statement, node.genesis().chainId(), "op1", operator);
+    Statement approved(GovernanceStatement statement) {
+        return OperatorSet.sign(statement, node.genesis().chainId(), "op1", operator);
     }
 
     private void await(String batchId) throws InterruptedException {
-        while (node.outcome(batchId) instanceof Outcome.Waiting) {
+        while (node.outcome(batchId) instanceof BatchOutcome.Waiting) {
             node.awaitBlockAfter(node.head().height(), 20);
         }
-        if (!(node.outcome(batchId) instanceof Outcome.Final)) {
+        if (!(node.outcome(batchId) instanceof BatchOutcome.Final)) {
             throw new AssertionError("not final: " + node.outcome(batchId));
         }
     }
@@ -74,7 +74,7 @@ final class SmallChain {
     /** Submits a batch and waits until it is final. */
     SignedBatch allowed(String author, List<Statement> statements) throws InterruptedException {
         SignedBatch batch = batch(author, statements);
-        if (!(node.submit(batch) instanceof Submission.Accepted)) {
+        if (!(node.submit(batch) instanceof BatchSubmissionResult.Accepted)) {
             throw new AssertionError("not accepted: " + node.submit(batch));
         }
         await(batch.batchId());
@@ -83,13 +83,14 @@ final class SmallChain {
 
     /** A brand with 1,000 codes: most are released, some are on their way to a shop. */
     void begin() throws InterruptedException {
-        Licence licence = new Licence(List.of(), LICENCE, BRAND, 2_000, System.currentTimeMillis() + 9_000_000_000L);
+        LicenceStatement licence =
+                new LicenceStatement(List.of(), LICENCE, BRAND, 2_000, System.currentTimeMillis() + 9_000_000_000L);
         allowed("brand", approved(party("brand")));
         allowed("shop", approved(party("shop")));
         allowed("brand", approved(licence), World.product(), World.issue(REF, 1_000));
-        allowed("brand", new Release(World.items(0, 899), Optional.empty(), Details.none()));
-        allowed("brand", World.auth(World.AUTH_SHOP, SHOP, Act.RECEIVE, Act.SELL));
-        allowed("brand", new Ship(World.items(17, 23), SHOP, Details.none()));
+        allowed("brand", new ReleaseStatement(World.items(0, 899), Optional.empty(), EventDetails.none()));
+        allowed("brand", World.auth(World.AUTH_SHOP, SHOP, AuthorisedAct.RECEIVE, AuthorisedAct.SELL));
+        allowed("brand", new ShipStatement(World.items(17, 23), SHOP, EventDetails.none()));
     }
 
     /** Registers this many parties, each in a batch of its own. */
@@ -97,7 +98,7 @@ final class SmallChain {
         List<String> sent = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             SignedBatch batch = batch(prefix + i, List.of(approved(party(prefix + i))));
-            if (!(node.submit(batch) instanceof Submission.Accepted)) {
+            if (!(node.submit(batch) instanceof BatchSubmissionResult.Accepted)) {
                 throw new AssertionError("not accepted: " + prefix + i);
             }
             sent.add(batch.batchId());

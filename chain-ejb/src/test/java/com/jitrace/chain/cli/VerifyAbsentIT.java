@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.wiring.ChainNode;
+import com.jitrace.chain.wiring.NodeSettings;
 import com.jitrace.chain.wiring.OwnPorts;
-import com.jitrace.chain.wiring.Settings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,13 +51,13 @@ class VerifyAbsentIT {
         for (Path one : homes) {
             assertThat(verify(one))
                     .isInstanceOfSatisfying(
-                            Verification.Sound.class,
+                            ChainVerification.Sound.class,
                             sound -> assertThat(sound.height()).isEqualTo(height));
         }
     }
 
     private static ChainNode open(Path home) throws Exception {
-        return ChainNode.open(new Settings(home, ORIGIN, false));
+        return ChainNode.open(new NodeSettings(home, ORIGIN, false));
     }
 
     private static void reach(Node node, long height) throws InterruptedException {
@@ -66,10 +66,10 @@ class VerifyAbsentIT {
         }
     }
 
-    private Verification.Result verify(Path folder) throws Exception {
-        try (FolderSource source = new FolderSource(folder);
-                Workplace workplace = Workplace.temporary()) {
-            return new Verification(source, workplace, Progress.silent()).run();
+    private ChainVerification.Result verify(Path folder) throws Exception {
+        try (FolderChainSource source = new FolderChainSource(folder);
+                VerificationWorkFolder workplace = VerificationWorkFolder.temporary()) {
+            return new ChainVerification(source, workplace, VerificationProgress.silent()).run();
         }
     }
 }

@@ -2,12 +2,11 @@ package com.jitrace.chain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.adapter.http.LoneServer;
-import com.jitrace.chain.adapter.http.ReadInterface;
-import com.jitrace.chain.entry.Claim;
+import com.jitrace.chain.adapter.http.ChainHttpApi;
+import com.jitrace.chain.adapter.http.StandaloneHttpServer;
 import com.jitrace.chain.node.StateStore;
 import com.jitrace.chain.wiring.ChainNode;
-import com.jitrace.chain.wiring.Settings;
+import com.jitrace.chain.wiring.NodeSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -39,7 +38,7 @@ class VerifyAgainIT {
     }
 
     private static void grow(Path home, boolean begin, String prefix, int parties) throws Exception {
-        try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(home))) {
             SmallChain chain = new SmallChain(opened.node(), home);
             if (begin) {
                 chain.begin();
@@ -57,7 +56,7 @@ class VerifyAgainIT {
         int code = VerifyCommand.of(
                         List.of("--resume", kept.toString(), place),
                         new PrintStream(printed, true, StandardCharsets.UTF_8),
-                        Progress.silent())
+                        VerificationProgress.silent())
                 .orElseThrow()
                 .run();
         said = printed.toString(StandardCharsets.UTF_8);
@@ -68,21 +67,22 @@ class VerifyAgainIT {
     void aSecondRunReadsOnlyWhatIsNew() throws Exception {
         grow(home, false, "second ", 40);
         List<Long> asked = new ArrayList<>();
-        try (FolderSource grown = new FolderSource(home);
-                Workplace workplace = Workplace.kept(kept, grown.genesis().chainId())) {
+        try (FolderChainSource grown = new FolderChainSource(home);
+                VerificationWorkFolder workplace =
+                        VerificationWorkFolder.kept(kept, grown.genesis().chainId())) {
             long before = workplace.state().tip().orElseThrow().height();
-            Verification.Result result =
-                    new Verification(new Counting(grown, asked), workplace, Progress.silent()).run();
-            assertThat(result).isInstanceOf(Verification.Sound.class);
-            assertThat(((Verification.Sound) result).state()).isTrue();
+            ChainVerification.Result result =
+                    new ChainVerification(new Counting(grown, asked), workplace, VerificationProgress.silent()).run();
+            assertThat(result).isInstanceOf(ChainVerification.Sound.class);
+            assertThat(((ChainVerification.Sound) result).state()).isTrue();
             assertThat(asked).allMatch(height -> height >= before);
         }
     }
 
     @Test
     void aUrlIsVerifiedAgainFromWhereItsFolderWas() throws Exception {
-        try (ChainNode opened = ChainNode.open(Settings.at(home));
-                LoneServer server = new LoneServer(new ReadInterface(opened.node()), 0)) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(home));
+                StandaloneHttpServer server = new StandaloneHttpServer(new ChainHttpApi(opened.node()), 0)) {
             new SmallChain(opened.node(), home).awaitPublished();
             assertThat(verify("http://127.0.0.1:" + server.port())).as(said).isEqualTo(VerifyCommand.SOUND);
         }
@@ -121,7 +121,7 @@ class VerifyAgainIT {
 
     @Test
     void aRunningNodesFolderIsRefusedWithAdvice() throws Exception {
-        try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(home))) {
             assertThat(opened.node().head().haltReason()).isEmpty();
             assertThat(verify(home)).isEqualTo(VerifyCommand.UNREADABLE);
             assertThat(said).contains("stop it, or verify its URL");
@@ -129,7 +129,7 @@ class VerifyAgainIT {
     }
 
     /** Records which blocks are requested. */
-    private record Counting(FolderSource inner, List<Long> asked) implements Source {
+    private record Counting(FolderChainSource inner, List<Long> asked) implements ChainSource {
         @Override
         public com.jitrace.chain.checkpoint.Genesis genesis() {
             return inner.genesis();
@@ -157,13 +157,14 @@ class VerifyAgainIT {
         }
 
         @Override
-        public List<String> wrongState(StateStore replayed, Progress progress) {
+        public List<String> wrongState(StateStore replayed, VerificationProgress progress) {
             return inner.wrongState(replayed, progress);
         }
 
         @Override
         public java.util.Optional<String> wrongBeside(
-                com.jitrace.chain.block.Tip tip, StateStore replayed, Progress progress) throws IOException {
+                com.jitrace.chain.block.ChainTip tip, StateStore replayed, VerificationProgress progress)
+                throws IOException {
             return inner.wrongBeside(tip, replayed, progress);
         }
     }

@@ -5,26 +5,25 @@ import static com.jitrace.chain.ledger.World.key;
 import static com.jitrace.chain.ledger.World.party;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.adapter.http.Answer;
-import com.jitrace.chain.adapter.http.LoneServer;
-import com.jitrace.chain.adapter.http.ReadInterface;
-import com.jitrace.chain.block.Tip;
-import com.jitrace.chain.checkpoint.Certificate;
+import com.jitrace.chain.adapter.http.ChainHttpApi;
+import com.jitrace.chain.adapter.http.HttpAnswer;
+import com.jitrace.chain.adapter.http.StandaloneHttpServer;
+import com.jitrace.chain.block.ChainTip;
+import com.jitrace.chain.checkpoint.CheckpointCertificate;
 import com.jitrace.chain.checkpoint.CheckpointText;
-import com.jitrace.chain.checkpoint.SignatureLine;
-import com.jitrace.chain.entry.Claim;
-import com.jitrace.chain.entry.Malformed;
-import com.jitrace.chain.gateway.Outcome;
+import com.jitrace.chain.checkpoint.NoteSignatureLine;
+import com.jitrace.chain.entry.MalformedStatementException;
+import com.jitrace.chain.gateway.BatchOutcome;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.node.StateStore;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.Operators;
+import com.jitrace.chain.signing.OperatorSet;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
 import com.jitrace.chain.wiring.ChainNode;
+import com.jitrace.chain.wiring.NodeSettings;
 import com.jitrace.chain.wiring.SeedFile;
-import com.jitrace.chain.wiring.Settings;
 import com.sun.net.httpserver.HttpServer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -51,14 +50,14 @@ class VerifyIT {
 
     private int verify(String... places) {
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
-        return VerifyCommand.of(List.of(places), out, Progress.silent())
+        return VerifyCommand.of(List.of(places), out, VerificationProgress.silent())
                 .orElseThrow()
                 .run();
     }
 
-    private static Verification.Result run(Source source) throws IOException {
-        try (Workplace workplace = Workplace.temporary()) {
-            return new Verification(source, workplace, Progress.silent()).run();
+    private static ChainVerification.Result run(ChainSource source) throws IOException {
+        try (VerificationWorkFolder workplace = VerificationWorkFolder.temporary()) {
+            return new ChainVerification(source, workplace, VerificationProgress.silent()).run();
         }
     }
 
@@ -76,10 +75,10 @@ class VerifyIT {
                     .sign(
                             id("nonce" + i),
                             System.currentTimeMillis() + 300_000,
-                            List.of(Operators.sign(party(name), node.genesis().chainId(), "op1", operator)));
+                            List.of(OperatorSet.sign(party(name), node.genesis().chainId(), "op1", operator)));
             node.submit(last);
         }
-        while (!(node.outcome(last.batchId()) instanceof Outcome.Final)) {
+        while (!(node.outcome(last.batchId()) instanceof BatchOutcome.Final)) {
             node.awaitBlockAfter(node.head().height(), 100);
         }
         while (node.proof(node.head().size() - 1).isEmpty()) {
@@ -89,8 +88,8 @@ class VerifyIT {
 
     @Test
     void aSoundChainIsSoundOverHttpAndInItsFolder() throws Exception {
-        try (ChainNode opened = ChainNode.open(Settings.at(home));
-                LoneServer server = new LoneServer(new ReadInterface(opened.node()), 0)) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(home));
+                StandaloneHttpServer server = new StandaloneHttpServer(new ChainHttpApi(opened.node()), 0)) {
             fill(opened.node());
             assertThat(verify("http://127.0.0.1:" + server.port())).as(output()).isEqualTo(VerifyCommand.SOUND);
             String url = "http://127.0.0.1:" + server.port();
@@ -106,7 +105,7 @@ class VerifyIT {
 
     @Test
     void aChangedByteInASegmentIsNamed() throws Exception {
-        try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(home))) {
             fill(opened.node());
         }
         Path segment = home.resolve("chain/segments/0000000000000001.log");
@@ -120,11 +119,11 @@ class VerifyIT {
     /** If a leaf and its checksums are rewritten, the block is no valid successor any more. */
     @Test
     void aChangedLeafIsNamedWithItsBlockAndEntry() throws Exception {
-        try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(home))) {
             fill(opened.node());
             long last = opened.node().head().height();
-            Source honest = new NodeSource(opened.node());
-            Source lying = new NodeSource(opened.node()) {
+            ChainSource honest = new NodeSource(opened.node());
+            ChainSource lying = new NodeSource(opened.node()) {
                 @Override
                 public List<Claim> blocks(long fromHeight) throws IOException {
                     List<Claim> claims = new ArrayList<>(super.blocks(fromHeight));
@@ -136,9 +135,9 @@ class VerifyIT {
                     return claims;
                 }
             };
-            assertThat(run(honest)).isInstanceOf(Verification.Sound.class);
-            Verification.Result result = run(lying);
-            assertThat(((Verification.Corrupt) result).where()).startsWith("block " + last + ", entry ");
+            assertThat(run(honest)).isInstanceOf(ChainVerification.Sound.class);
+            ChainVerification.Result result = run(lying);
+            assertThat(((ChainVerification.Corrupt) result).where()).startsWith("block " + last + ", entry ");
         }
     }
 
@@ -150,23 +149,24 @@ class VerifyIT {
 
     @Test
     void twoSignedRootsForOneSizeAreForkEvidence() throws Exception {
-        try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(home))) {
             fill(opened.node());
-            Certificate own = Certificate.parse(
+            CheckpointCertificate own = CheckpointCertificate.parse(
                             opened.node().blocks(1, 1).get(0).certificate())
                     .orElseThrow();
             CheckpointText other = new CheckpointText(
                     own.checkpoint().origin(), own.checkpoint().size(), Hash.ZERO);
             SecretKey vote = SeedFile.read(home.resolve("chain/keys/vote.seed"));
             String name = own.lines().get(0).name();
-            String lie = new Certificate(other, List.of(SignatureLine.sign(other.text(), name, vote))).note();
-            Source forked = new NodeSource(opened.node()) {
+            String lie =
+                    new CheckpointCertificate(other, List.of(NoteSignatureLine.sign(other.text(), name, vote))).note();
+            ChainSource forked = new NodeSource(opened.node()) {
                 @Override
                 public Optional<String> checkpoint() {
                     return Optional.of(lie);
                 }
             };
-            assertThat(run(forked)).isInstanceOf(Verification.Fork.class);
+            assertThat(run(forked)).isInstanceOf(ChainVerification.Fork.class);
         }
     }
 
@@ -178,7 +178,7 @@ class VerifyIT {
 
     @Test
     void anotherViewAtAWrongAddressIsNotPassedOver() throws Exception {
-        try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(home))) {
             assertThat(opened.node().awaitBlockAfter(0, 60_000)).isTrue();
         }
         HttpServer nothing = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
@@ -195,9 +195,9 @@ class VerifyIT {
 
     @Test
     void whatIsNotThereIsAProblemWithACode() throws Exception {
-        try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(home))) {
             assertThat(opened.node().awaitBlockAfter(0, 60_000)).isTrue();
-            ReadInterface reads = new ReadInterface(opened.node());
+            ChainHttpApi reads = new ChainHttpApi(opened.node());
             for (String path : List.of(
                     "/chain/tile/0/000",
                     "/chain/tile/0/000.p/200",
@@ -216,7 +216,7 @@ class VerifyIT {
                     "/chain/state/a b",
                     "/chain",
                     "/chain/nothing")) {
-                Answer answer = reads.answer("GET", path, "");
+                HttpAnswer answer = reads.answer("GET", path, "");
                 assertThat(answer.status()).as(path).isEqualTo(404);
                 assertThat(answer.contentType()).isEqualTo("application/problem+json");
             }
@@ -230,7 +230,7 @@ class VerifyIT {
     }
 
     /** Reads a node directly, without HTTP. */
-    private static class NodeSource implements Source {
+    private static class NodeSource implements ChainSource {
         private final Node node;
 
         NodeSource(Node node) {
@@ -238,7 +238,7 @@ class VerifyIT {
         }
 
         @Override
-        public com.jitrace.chain.checkpoint.Genesis genesis() throws Malformed {
+        public com.jitrace.chain.checkpoint.Genesis genesis() throws MalformedStatementException {
             return node.genesis();
         }
 
@@ -255,7 +255,7 @@ class VerifyIT {
         }
 
         @Override
-        public Optional<String> wrongBeside(Tip tip, StateStore replayed, Progress progress) {
+        public Optional<String> wrongBeside(ChainTip tip, StateStore replayed, VerificationProgress progress) {
             return Optional.empty();
         }
     }

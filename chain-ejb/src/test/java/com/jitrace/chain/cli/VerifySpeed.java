@@ -15,12 +15,12 @@ public final class VerifySpeed {
 
     /** @param folder of a stopped node whose batches have one entry each */
     public static Speed ofOnes(Path folder) throws Exception {
-        try (FolderSource source = new FolderSource(folder);
-                Workplace workplace = Workplace.temporary()) {
+        try (FolderChainSource source = new FolderChainSource(folder);
+                VerificationWorkFolder workplace = VerificationWorkFolder.temporary()) {
             long cpu = cpuNanos();
             long begun = System.nanoTime();
-            Verification.Sound sound =
-                    (Verification.Sound) new Verification(source, workplace, Progress.onStandardError()).run();
+            ChainVerification.Sound sound = (ChainVerification.Sound)
+                    new ChainVerification(source, workplace, VerificationProgress.onStandardError()).run();
             double seconds = (System.nanoTime() - begun) / 1e9;
             // a batch leaf and an entry for each event, and one leaf for each block
             double events = (sound.size() - sound.height()) / 2.0;

@@ -3,16 +3,16 @@ package com.jitrace.chain.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.adapter.http.LoneServer;
-import com.jitrace.chain.adapter.http.ReadInterface;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Licence;
-import com.jitrace.chain.entry.Place;
-import com.jitrace.chain.entry.Release;
-import com.jitrace.chain.entry.Sell;
+import com.jitrace.chain.adapter.http.ChainHttpApi;
+import com.jitrace.chain.adapter.http.StandaloneHttpServer;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventPlace;
+import com.jitrace.chain.entry.LicenceStatement;
+import com.jitrace.chain.entry.ReleaseStatement;
+import com.jitrace.chain.entry.SellStatement;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.wiring.ChainNode;
-import com.jitrace.chain.wiring.Settings;
+import com.jitrace.chain.wiring.NodeSettings;
 import com.jitrace.rules.ReferenceWork;
 import com.jitrace.rules.TestSize;
 import java.io.IOException;
@@ -33,8 +33,8 @@ class VerifySpeedIT {
 
     @Test
     void singleSalesByHttp(@TempDir Path home) throws Exception {
-        try (ChainNode opened = ChainNode.open(Settings.at(home));
-                LoneServer server = new LoneServer(new ReadInterface(opened.node()), 0)) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(home));
+                StandaloneHttpServer server = new StandaloneHttpServer(new ChainHttpApi(opened.node()), 0)) {
             sell(new SmallChain(opened.node(), home));
             String address = "http://127.0.0.1:" + server.port();
             String chain = opened.node().genesis().chainId();
@@ -45,17 +45,19 @@ class VerifySpeedIT {
 
     private static void sell(SmallChain chain) throws InterruptedException {
         chain.allowed("brand", chain.approved(World.party("brand")));
-        Licence licence = new Licence(
+        LicenceStatement licence = new LicenceStatement(
                 List.of(),
                 World.LICENCE,
                 World.BRAND,
                 SALES,
                 System.currentTimeMillis() + Duration.ofDays(1).toMillis());
         chain.allowed("brand", chain.approved(licence), World.product(), World.issue(World.REF, SALES));
-        chain.allowed("brand", new Release(World.items(0, SALES - 1), Optional.empty(), Details.none()));
+        chain.allowed("brand", new ReleaseStatement(World.items(0, SALES - 1), Optional.empty(), EventDetails.none()));
         for (int item = 0; item < SALES; item++) {
             chain.allowed(
-                    "brand", new Sell(World.items(item, item), Details.none().withPlace(Place.of("FR-IDF"))));
+                    "brand",
+                    new SellStatement(
+                            World.items(item, item), EventDetails.none().withPlace(EventPlace.of("FR-IDF"))));
         }
         chain.awaitPublished();
     }

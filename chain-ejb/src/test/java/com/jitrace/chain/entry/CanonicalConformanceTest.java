@@ -27,12 +27,12 @@ class CanonicalConformanceTest {
             for (Path file : files.sorted().toList()) {
                 byte[] output = Files.readAllBytes(file);
                 byte[] input = Files.readAllBytes(data.resolve("input").resolve(file.getFileName()));
-                assertThatExceptionOfType(Malformed.class)
+                assertThatExceptionOfType(MalformedStatementException.class)
                         .as("input " + file)
                         .isThrownBy(() -> CanonicalJson.parse(input));
                 refused++;
                 if (OUTSIDE.contains(String.valueOf(file.getFileName()))) {
-                    assertThatExceptionOfType(Malformed.class)
+                    assertThatExceptionOfType(MalformedStatementException.class)
                             .as("output " + file)
                             .isThrownBy(() -> CanonicalJson.parse(output));
                     refused++;

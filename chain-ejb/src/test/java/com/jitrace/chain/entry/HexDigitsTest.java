@@ -21,8 +21,8 @@ class HexDigitsTest {
 
     private static boolean hasTheForm(String text) {
         try {
-            return Form.hash(text).equals(text);
-        } catch (Malformed e) {
+            return ValueFormatChecks.hash(text).equals(text);
+        } catch (MalformedStatementException e) {
             return false;
         }
     }

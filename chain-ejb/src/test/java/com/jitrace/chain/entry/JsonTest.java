@@ -66,15 +66,15 @@ class JsonTest {
                 "{'a':1}"
             })
     void everythingElseIsNotCanonical(String text) {
-        assertThatExceptionOfType(Malformed.class)
+        assertThatExceptionOfType(MalformedStatementException.class)
                 .isThrownBy(() -> CanonicalJson.parse(text.getBytes(StandardCharsets.UTF_8)))
-                .satisfies(e -> assertThat(e.reason()).isEqualTo(Reason.NON_CANONICAL));
+                .satisfies(e -> assertThat(e.reason()).isEqualTo(RefusalReason.NON_CANONICAL));
     }
 
     @Test
     void bytesThatAreNotUtf8AreNotCanonical() {
         byte[] overlong = {'{', '"', 'a', '"', ':', '"', (byte) 0xc0, (byte) 0x80, '"', '}'};
-        assertThatExceptionOfType(Malformed.class).isThrownBy(() -> CanonicalJson.parse(overlong));
+        assertThatExceptionOfType(MalformedStatementException.class).isThrownBy(() -> CanonicalJson.parse(overlong));
     }
 
     /** Files of RFC 8785's author; those with fractions or null are outside the chain's JSON. */
@@ -93,7 +93,8 @@ class JsonTest {
                         same++;
                     }
                 } else {
-                    assertThatExceptionOfType(Malformed.class).isThrownBy(() -> CanonicalJson.parse(bytes));
+                    assertThatExceptionOfType(MalformedStatementException.class)
+                            .isThrownBy(() -> CanonicalJson.parse(bytes));
                 }
             }
         }
@@ -162,15 +163,15 @@ class JsonTest {
     private static Optional<CanonicalJson> read(Supplier<CanonicalJson> reader) {
         try {
             return Optional.of(reader.get());
-        } catch (Malformed e) {
+        } catch (MalformedStatementException e) {
             return Optional.empty();
         }
     }
 
     private static CanonicalJson readAndWrittenAgain(byte[] bytes) {
-        CanonicalJson object = LooseJsonReader.read(bytes, Limits.JSON_DEPTH_MAX);
+        CanonicalJson object = LooseJsonReader.read(bytes, ChainLimits.JSON_DEPTH_MAX);
         if (!Arrays.equals(bytes, object.canonical())) {
-            throw Malformed.form("not in canonical form");
+            throw MalformedStatementException.form("not in canonical form");
         }
         return object;
     }

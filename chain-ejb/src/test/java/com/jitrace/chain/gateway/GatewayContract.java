@@ -8,24 +8,24 @@ import static com.jitrace.chain.ledger.World.key;
 import static com.jitrace.chain.ledger.World.party;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.checkpoint.Certificate;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.checkpoint.CheckpointCertificate;
+import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.BatchRefusal;
 import com.jitrace.chain.entry.BlockHeader;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Correct;
-import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.CorrectStatement;
 import com.jitrace.chain.entry.EntryName;
-import com.jitrace.chain.entry.Place;
-import com.jitrace.chain.entry.Reason;
-import com.jitrace.chain.entry.Refusal;
-import com.jitrace.chain.entry.Sell;
-import com.jitrace.chain.ledger.Overlay;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventPlace;
+import com.jitrace.chain.entry.RefusalReason;
+import com.jitrace.chain.entry.SellStatement;
+import com.jitrace.chain.ledger.StateOverlay;
 import com.jitrace.chain.ledger.World;
+import com.jitrace.chain.merkle.DomainSeparationTag;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.ItemTree;
-import com.jitrace.chain.merkle.LogTree;
-import com.jitrace.chain.merkle.StateTree;
-import com.jitrace.chain.merkle.Tag;
+import com.jitrace.chain.merkle.ItemMerkleTree;
+import com.jitrace.chain.merkle.MerkleLogTree;
+import com.jitrace.chain.merkle.StateMerkleTree;
 import com.jitrace.chain.signing.PublicKey;
 import com.jitrace.chain.signing.SignedBatch;
 import java.util.ArrayList;
@@ -59,74 +59,80 @@ public abstract class GatewayContract extends GatewayTrial {
         begin();
         List<Hash> leaves = new ArrayList<>();
         for (CertifiedBlock block : gateway.blocks(1, 100)) {
-            block.leaves().forEach(leaf -> leaves.add(LogTree.leafHash(leaf)));
-            Certificate certificate = Certificate.parse(block.certificate()).orElseThrow();
+            block.leaves().forEach(leaf -> leaves.add(MerkleLogTree.leafHash(leaf)));
+            CheckpointCertificate certificate =
+                    CheckpointCertificate.parse(block.certificate()).orElseThrow();
             assertThat(certificate.certifiedBy(gateway.genesis().validatorSet()))
                     .isTrue();
             assertThat(certificate.checkpoint().size()).isEqualTo(leaves.size());
-            assertThat(certificate.checkpoint().root()).isEqualTo(LogTree.rootOfHashes(leaves));
+            assertThat(certificate.checkpoint().root()).isEqualTo(MerkleLogTree.rootOfHashes(leaves));
         }
     }
 
     @Test
     void aRetryGetsTheFirstReceiptAndOnePlace() throws Exception {
         SignedBatch batch = batch("brand", approved(party("brand")));
-        Receipt first = accepted(batch);
+        BatchReceipt first = accepted(batch);
         assertThat(accepted(batch)).isEqualTo(first);
-        Outcome.Final place = (Outcome.Final) settled(batch.batchId());
+        BatchOutcome.Final place = (BatchOutcome.Final) settled(batch.batchId());
         assertThat(accepted(batch)).isEqualTo(first);
         assertThat(settled(batch.batchId())).isEqualTo(place);
         String vkey = first.node();
-        PublicKey node =
-                com.jitrace.chain.checkpoint.Vkey.parse(vkey).orElseThrow().key();
-        byte[] signed = Tag.RECEIPT.before(Receipt.unsigned(first.batchId(), vkey, first.notAfter(), first.received()));
+        PublicKey node = com.jitrace.chain.checkpoint.VerificationKey.parse(vkey)
+                .orElseThrow()
+                .key();
+        byte[] signed = DomainSeparationTag.RECEIPT.before(
+                BatchReceipt.unsigned(first.batchId(), vkey, first.notAfter(), first.received()));
         assertThat(node.verifies(signed, java.util.Base64.getDecoder().decode(first.sig())))
                 .isTrue();
     }
 
     @Test
     void aBatchNobodySentIsUnknown() {
-        assertThat(gateway.outcome("0".repeat(64))).isInstanceOf(Outcome.Unknown.class);
-        assertThat(gateway.outcome("nonsense")).isInstanceOf(Outcome.Unknown.class);
+        assertThat(gateway.outcome("0".repeat(64))).isInstanceOf(BatchOutcome.Unknown.class);
+        assertThat(gateway.outcome("nonsense")).isInstanceOf(BatchOutcome.Unknown.class);
     }
 
     @Test
     void aForgedSignatureIsRefused() throws Exception {
         begin();
-        SignedBatch forged = batch("shop", key("thief"), new Sell(items(0, 0), AT_SHOP));
-        assertThat(refused(forged).reason()).isEqualTo(Reason.SIGNATURE);
-        assertThat(gateway.outcome(forged.batchId())).isInstanceOf(Outcome.Unknown.class);
+        SignedBatch forged = batch("shop", key("thief"), new SellStatement(items(0, 0), AT_SHOP));
+        assertThat(refused(forged).reason()).isEqualTo(RefusalReason.SIGNATURE);
+        assertThat(gateway.outcome(forged.batchId())).isInstanceOf(BatchOutcome.Unknown.class);
     }
 
     @Test
     void anUnauthorisedSaleIsRefused() throws Exception {
         begin();
         accepted(batch("carrier", approved(party("carrier"))));
-        assertThat(refused(batch("carrier", new Sell(items(0, 0), AT_SHOP))).reason())
-                .isEqualTo(Reason.NOT_AUTHORISED);
-        Details unnamed = Details.none().withPlace(Place.of("FR-IDF"));
-        Refusal refusal = refused(batch("shop", new Sell(items(0, 0), unnamed)));
-        assertThat(refusal.reason()).isEqualTo(Reason.NOT_AUTHORISED);
+        assertThat(refused(batch("carrier", new SellStatement(items(0, 0), AT_SHOP)))
+                        .reason())
+                .isEqualTo(RefusalReason.NOT_AUTHORISED);
+        EventDetails unnamed = EventDetails.none().withPlace(EventPlace.of("FR-IDF"));
+        BatchRefusal refusal = refused(batch("shop", new SellStatement(items(0, 0), unnamed)));
+        assertThat(refusal.reason()).isEqualTo(RefusalReason.NOT_AUTHORISED);
         assertThat(refusal.entry()).isZero();
-        assertThat(refused(batch("shop", new Sell(items(10, 10), AT_SHOP))).reason())
-                .isEqualTo(Reason.CUSTODY);
-        allowed("shop", new Sell(items(0, 0), AT_SHOP));
+        assertThat(refused(batch("shop", new SellStatement(items(10, 10), AT_SHOP)))
+                        .reason())
+                .isEqualTo(RefusalReason.CUSTODY);
+        allowed("shop", new SellStatement(items(0, 0), AT_SHOP));
     }
 
     @Test
     void moreCodesThanLicensedAreRefused() throws Exception {
         begin();
-        assertThat(refused(batch("brand", World.issue("AAAAA", 21))).reason()).isEqualTo(Reason.LICENCE_EXCEEDED);
+        assertThat(refused(batch("brand", World.issue("AAAAA", 21))).reason())
+                .isEqualTo(RefusalReason.LICENCE_EXCEEDED);
         allowed("brand", World.issue("AAAAA", 20));
-        assertThat(refused(batch("brand", World.issue("BBBBB", 1))).reason()).isEqualTo(Reason.LICENCE_EXCEEDED);
+        assertThat(refused(batch("brand", World.issue("BBBBB", 1))).reason()).isEqualTo(RefusalReason.LICENCE_EXCEEDED);
     }
 
     @Test
     void aRefusedBatchIsRefusedAgainWithTheSameReason() throws Exception {
         begin();
         SignedBatch batch = batch("brand", World.issue(REF, 1));
-        Refusal first = refused(batch);
-        assertThat(first.reason()).isEqualTo(Reason.EXISTS);
+        BatchRefusal first = refused(batch);
+        assertThat(first.reason()).isEqualTo(RefusalReason.EXISTS);
         assertThat(refused(batch)).isEqualTo(first);
     }
 
@@ -134,17 +140,18 @@ public abstract class GatewayContract extends GatewayTrial {
     void everyPublishedLeafIsProven() throws Exception {
         begin();
         StateProof now = awaitState("party." + SHOP);
-        Certificate certificate =
-                Certificate.parse(now.blockProof().checkpoint()).orElseThrow();
+        CheckpointCertificate certificate =
+                CheckpointCertificate.parse(now.blockProof().checkpoint()).orElseThrow();
         long size = certificate.checkpoint().size();
         for (long index = 0; index < size; index++) {
             EntryProof proof = gateway.proof(index).orElseThrow();
-            Certificate own = Certificate.parse(proof.checkpoint()).orElseThrow();
-            assertThat(LogTree.includes(
+            CheckpointCertificate own =
+                    CheckpointCertificate.parse(proof.checkpoint()).orElseThrow();
+            assertThat(MerkleLogTree.includes(
                             own.checkpoint().root(),
                             own.checkpoint().size(),
                             index,
-                            LogTree.leafHash(proof.leaf()),
+                            MerkleLogTree.leafHash(proof.leaf()),
                             proof.path()))
                     .isTrue();
         }
@@ -174,11 +181,11 @@ public abstract class GatewayContract extends GatewayTrial {
         StateProof.ItemPath path = item.item().orElseThrow();
         CanonicalJson batch = item.value().orElseThrow();
         CanonicalJson value = path.value().orElseThrow();
-        assertThat(ItemTree.shows(
+        assertThat(ItemMerkleTree.shows(
                         Hash.hex(batch.text("items")),
                         (int) batch.whole("count"),
                         5,
-                        new ItemTree.Path(value.toString(), path.path())))
+                        new ItemMerkleTree.Path(value.toString(), path.path())))
                 .isTrue();
         assertThat(gateway.state("item/" + REF + "/100").item()).isEmpty();
         assertThat(gateway.state("item/ZZZZZ/0").value()).isEmpty();
@@ -186,24 +193,24 @@ public abstract class GatewayContract extends GatewayTrial {
 
     /** Verifies value → state root → block leaf → log root → signatures, and returns the state root. */
     private Hash verified(StateProof proof) {
-        Certificate certificate =
-                Certificate.parse(proof.blockProof().checkpoint()).orElseThrow();
+        CheckpointCertificate certificate =
+                CheckpointCertificate.parse(proof.blockProof().checkpoint()).orElseThrow();
         assertThat(certificate.certifiedBy(gateway.genesis().validatorSet())).isTrue();
         assertThat(proof.blockProof().index())
                 .isEqualTo(certificate.checkpoint().size() - 1);
-        assertThat(LogTree.includes(
+        assertThat(MerkleLogTree.includes(
                         certificate.checkpoint().root(),
                         certificate.checkpoint().size(),
                         proof.blockProof().index(),
-                        LogTree.leafHash(proof.blockProof().leaf()),
+                        MerkleLogTree.leafHash(proof.blockProof().leaf()),
                         proof.blockProof().path()))
                 .isTrue();
         Hash root = Hash.hex(BlockHeader.parse(proof.blockProof().leaf()).state());
-        Hash key = Overlay.path(proof.key());
-        Optional<Hash> value = proof.value().map(Overlay::valueHash);
-        Optional<StateTree.Leaf> end = value.map(v -> new StateTree.Leaf(key, v))
-                .or(() -> proof.terminal().map(t -> new StateTree.Leaf(t.path(), t.valueHash())));
-        assertThat(StateTree.shows(root, key, value, new StateTree.Path(proof.path(), end)))
+        Hash key = StateOverlay.path(proof.key());
+        Optional<Hash> value = proof.value().map(StateOverlay::valueHash);
+        Optional<StateMerkleTree.Leaf> end = value.map(v -> new StateMerkleTree.Leaf(key, v))
+                .or(() -> proof.terminal().map(t -> new StateMerkleTree.Leaf(t.path(), t.valueHash())));
+        assertThat(StateMerkleTree.shows(root, key, value, new StateMerkleTree.Path(proof.path(), end)))
                 .isTrue();
         return root;
     }
@@ -211,14 +218,14 @@ public abstract class GatewayContract extends GatewayTrial {
     @Test
     void aMistakeIsTakenBackByWhoMadeIt() throws Exception {
         begin();
-        allowed("brand", World.auth(id("may correct"), SHOP, Act.CORRECT));
-        SignedBatch sale = batch("shop", new Sell(items(0, 0), AT_SHOP));
+        allowed("brand", World.auth(id("may correct"), SHOP, AuthorisedAct.CORRECT));
+        SignedBatch sale = batch("shop", new SellStatement(items(0, 0), AT_SHOP));
         accepted(sale);
-        assertThat(settled(sale.batchId())).isInstanceOf(Outcome.Final.class);
+        assertThat(settled(sale.batchId())).isInstanceOf(BatchOutcome.Final.class);
         EntryName entry = new EntryName(sale.batchId(), 0);
-        Details allowed = Details.none().withAuth(id("may correct"));
-        allowed("shop", new Correct(items(0, 0), entry, allowed));
-        allowed("shop", new Sell(items(0, 0), AT_SHOP));
+        EventDetails allowed = EventDetails.none().withAuth(id("may correct"));
+        allowed("shop", new CorrectStatement(items(0, 0), entry, allowed));
+        allowed("shop", new SellStatement(items(0, 0), AT_SHOP));
     }
 
     @Test

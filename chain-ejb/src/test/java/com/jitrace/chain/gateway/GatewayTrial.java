@@ -10,19 +10,19 @@ import static com.jitrace.chain.ledger.World.key;
 import static com.jitrace.chain.ledger.World.party;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.entry.Act;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Governed;
-import com.jitrace.chain.entry.Licence;
-import com.jitrace.chain.entry.Place;
-import com.jitrace.chain.entry.Receive;
-import com.jitrace.chain.entry.Refusal;
-import com.jitrace.chain.entry.Release;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.BatchRefusal;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventPlace;
+import com.jitrace.chain.entry.GovernanceStatement;
+import com.jitrace.chain.entry.LicenceStatement;
+import com.jitrace.chain.entry.ReceiveStatement;
+import com.jitrace.chain.entry.ReleaseStatement;
+import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.Operators;
+import com.jitrace.chain.signing.OperatorSet;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
 import java.util.List;
@@ -33,8 +33,8 @@ import org.junit.jupiter.api.BeforeEach;
 /** A gateway under test, and the batches that the tests send. */
 public abstract class GatewayTrial {
     protected static final long WAIT_MILLIS_MAX = 60_000;
-    protected static final Details AT_SHOP =
-            Details.none().withAuth(World.AUTH_SHOP).withPlace(Place.of("FR-IDF"));
+    protected static final EventDetails AT_SHOP =
+            EventDetails.none().withAuth(World.AUTH_SHOP).withPlace(EventPlace.of("FR-IDF"));
 
     protected ChainGateway gateway;
     private int nonces;
@@ -56,8 +56,8 @@ public abstract class GatewayTrial {
         close();
     }
 
-    protected final Statement approved(Governed statement) throws Exception {
-        return Operators.sign(statement, gateway.genesis().chainId(), "op1", operator());
+    protected final Statement approved(GovernanceStatement statement) throws Exception {
+        return OperatorSet.sign(statement, gateway.genesis().chainId(), "op1", operator());
     }
 
     protected final String nextNonce() {
@@ -73,17 +73,17 @@ public abstract class GatewayTrial {
         return batch(author, key(author), statements);
     }
 
-    protected final Receipt accepted(SignedBatch batch) {
-        Submission submission = gateway.submit(batch);
-        assertThat(submission).isInstanceOf(Submission.Accepted.class);
-        return ((Submission.Accepted) submission).receipt();
+    protected final BatchReceipt accepted(SignedBatch batch) {
+        BatchSubmissionResult submission = gateway.submit(batch);
+        assertThat(submission).isInstanceOf(BatchSubmissionResult.Accepted.class);
+        return ((BatchSubmissionResult.Accepted) submission).receipt();
     }
 
-    protected final Outcome settled(String batchId) throws InterruptedException {
+    protected final BatchOutcome settled(String batchId) throws InterruptedException {
         long end = System.nanoTime() + WAIT_MILLIS_MAX * 1_000_000;
         while (System.nanoTime() < end) {
-            Outcome outcome = gateway.outcome(batchId);
-            if (!(outcome instanceof Outcome.Waiting)) {
+            BatchOutcome outcome = gateway.outcome(batchId);
+            if (!(outcome instanceof BatchOutcome.Waiting)) {
                 return outcome;
             }
             gateway.awaitBlockAfter(gateway.head().height(), 50);
@@ -91,37 +91,38 @@ public abstract class GatewayTrial {
         throw new AssertionError("not settled");
     }
 
-    protected final Outcome.Final allowed(String author, Statement... statements) throws InterruptedException {
+    protected final BatchOutcome.Final allowed(String author, Statement... statements) throws InterruptedException {
         SignedBatch batch = batch(author, statements);
         accepted(batch);
-        Outcome outcome = settled(batch.batchId());
-        assertThat(outcome).isInstanceOf(Outcome.Final.class);
-        return (Outcome.Final) outcome;
+        BatchOutcome outcome = settled(batch.batchId());
+        assertThat(outcome).isInstanceOf(BatchOutcome.Final.class);
+        return (BatchOutcome.Final) outcome;
     }
 
     /** The refusal of a batch, either on submission or by a block. */
-    protected final Refusal refused(SignedBatch batch) throws InterruptedException {
-        Submission submission = gateway.submit(batch);
-        if (submission instanceof Submission.Refused refused) {
+    protected final BatchRefusal refused(SignedBatch batch) throws InterruptedException {
+        BatchSubmissionResult submission = gateway.submit(batch);
+        if (submission instanceof BatchSubmissionResult.Refused refused) {
             return refused.refusal();
         }
-        return ((Outcome.Refused) settled(batch.batchId())).refusal();
+        return ((BatchOutcome.Refused) settled(batch.batchId())).refusal();
     }
 
     /** Registers the parties and releases 100 of 120 licensed codes; ten of them are at the shop. Sends everything without waiting. */
     protected final void begin() throws Exception {
-        Licence licence = new Licence(List.of(), LICENCE, BRAND, 120, System.currentTimeMillis() + 9_000_000_000L);
+        LicenceStatement licence =
+                new LicenceStatement(List.of(), LICENCE, BRAND, 120, System.currentTimeMillis() + 9_000_000_000L);
         List<SignedBatch> batches = List.of(
                 batch("brand", approved(party("brand"))),
                 batch("shop", approved(party("shop"))),
                 batch("brand", approved(licence), World.product(), World.issue(REF, 100)),
-                batch("brand", new Release(items(0, 99), Optional.empty(), Details.none())),
-                batch("brand", World.auth(World.AUTH_SHOP, SHOP, Act.RECEIVE, Act.SELL)),
-                batch("brand", new Ship(items(0, 9), SHOP, Details.none())),
-                batch("shop", new Receive(items(0, 9), AT_SHOP)));
+                batch("brand", new ReleaseStatement(items(0, 99), Optional.empty(), EventDetails.none())),
+                batch("brand", World.auth(World.AUTH_SHOP, SHOP, AuthorisedAct.RECEIVE, AuthorisedAct.SELL)),
+                batch("brand", new ShipStatement(items(0, 9), SHOP, EventDetails.none())),
+                batch("shop", new ReceiveStatement(items(0, 9), AT_SHOP)));
         batches.forEach(this::accepted);
         for (SignedBatch batch : batches) {
-            assertThat(settled(batch.batchId())).isInstanceOf(Outcome.Final.class);
+            assertThat(settled(batch.batchId())).isInstanceOf(BatchOutcome.Final.class);
         }
     }
 }

@@ -13,48 +13,48 @@ import static com.jitrace.chain.ledger.World.id;
 import static com.jitrace.chain.ledger.World.items;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.entry.Act;
-import com.jitrace.chain.entry.Admit;
-import com.jitrace.chain.entry.Assemble;
-import com.jitrace.chain.entry.AssignLot;
-import com.jitrace.chain.entry.Authorise;
-import com.jitrace.chain.entry.Building;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Disassemble;
-import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.AdmitStatement;
+import com.jitrace.chain.entry.AssembleStatement;
+import com.jitrace.chain.entry.AssemblyStatement;
+import com.jitrace.chain.entry.AssignLotStatement;
+import com.jitrace.chain.entry.AuthoriseStatement;
+import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.DisassembleStatement;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.EventPlace;
 import com.jitrace.chain.entry.ItemName;
-import com.jitrace.chain.entry.Lot;
-import com.jitrace.chain.entry.Pack;
-import com.jitrace.chain.entry.Packing;
-import com.jitrace.chain.entry.Place;
-import com.jitrace.chain.entry.Reason;
-import com.jitrace.chain.entry.Recall;
-import com.jitrace.chain.entry.Receive;
-import com.jitrace.chain.entry.Revoke;
-import com.jitrace.chain.entry.Scope;
-import com.jitrace.chain.entry.Sell;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.LotStatement;
+import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackingStatement;
+import com.jitrace.chain.entry.RecallScope;
+import com.jitrace.chain.entry.RecallStatement;
+import com.jitrace.chain.entry.ReceiveStatement;
+import com.jitrace.chain.entry.RefusalReason;
+import com.jitrace.chain.entry.RevokeStatement;
+import com.jitrace.chain.entry.SellStatement;
+import com.jitrace.chain.entry.ShipStatement;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** What a brand may do under rules 3: admit partners, revoke below them, take goods back, name lots later, and repair. */
 class BrandPowersTest {
-    private static final Details NONE = Details.none();
-    private static final Details AS_SHOP = NONE.withAuth(AUTH_SHOP).withPlace(Place.of("DE-HH"));
+    private static final EventDetails NONE = EventDetails.none();
+    private static final EventDetails AS_SHOP = NONE.withAuth(AUTH_SHOP).withPlace(EventPlace.of("DE-HH"));
     private static final String WHOLESALE = id("wholesale");
     private static final String LOT = id("lot");
 
     private final World world = new World().started();
 
-    private static Admit admit(String name, Optional<String> auth) {
-        return new Admit(
+    private static AdmitStatement admit(String name, Optional<String> auth) {
+        return new AdmitStatement(
                 id(name), hash(name), id(name + " key"), World.publicKey(name).base64(), auth);
     }
 
     private void atTheShop(int first, int last) {
-        world.allowed("brand", new Ship(items(first, last), SHOP, NONE));
-        world.allowed("shop", new Receive(items(first, last), AS_SHOP));
+        world.allowed("brand", new ShipStatement(items(first, last), SHOP, NONE));
+        world.allowed("shop", new ReceiveStatement(items(first, last), AS_SHOP));
     }
 
     @Test
@@ -62,71 +62,76 @@ class BrandPowersTest {
         world.allowed(
                 "brand",
                 admit("kiosk", Optional.empty()),
-                auth(id("kiosk auth"), id("kiosk"), Act.RECEIVE),
-                new Ship(items(0, 0), id("kiosk"), NONE));
-        world.allowed("kiosk", new Receive(items(0, 0), NONE.withAuth(id("kiosk auth"))));
+                auth(id("kiosk auth"), id("kiosk"), AuthorisedAct.RECEIVE),
+                new ShipStatement(items(0, 0), id("kiosk"), NONE));
+        world.allowed("kiosk", new ReceiveStatement(items(0, 0), NONE.withAuth(id("kiosk auth"))));
 
         assertThat(world.value("party." + id("kiosk")).text("by")).isEqualTo(BRAND);
-        assertThat(world.refused("brand", admit("kiosk", Optional.empty()))).isEqualTo(Reason.EXISTS);
-        assertThat(world.refused("kiosk", admit("stall", Optional.empty()))).isEqualTo(Reason.NOT_AUTHORISED);
+        assertThat(world.refused("brand", admit("kiosk", Optional.empty()))).isEqualTo(RefusalReason.EXISTS);
+        assertThat(world.refused("kiosk", admit("stall", Optional.empty()))).isEqualTo(RefusalReason.NOT_AUTHORISED);
     }
 
     @Test
     void aPartnerAdmitsOnlyWhileItMayAuthoriseAndTheBrandRevokesBelowIt() {
         assertThat(world.refused("shop", admit("stall", Optional.of(AUTH_SHOP))))
-                .isEqualTo(Reason.AUTH_ACT);
-        world.allowed("brand", auth(WHOLESALE, SHOP, Act.AUTHORISE, Act.SELL));
-        Authorise below = new Authorise(
+                .isEqualTo(RefusalReason.AUTH_ACT);
+        world.allowed("brand", auth(WHOLESALE, SHOP, AuthorisedAct.AUTHORISE, AuthorisedAct.SELL));
+        AuthoriseStatement below = new AuthoriseStatement(
                 id("below"),
                 id("stall"),
                 List.of("*"),
                 List.of("DE"),
-                List.of(Act.SELL),
+                List.of(AuthorisedAct.SELL),
                 0,
                 World.START * 2,
                 Optional.of(WHOLESALE));
         world.allowed("shop", admit("stall", Optional.of(WHOLESALE)), below);
 
         assertThat(world.refused("carrier", admit("cart", Optional.of(WHOLESALE))))
-                .isEqualTo(Reason.NOT_AUTHORISED);
-        assertThat(world.refused("carrier", new Revoke(id("below")))).isEqualTo(Reason.NOT_AUTHORISED);
-        world.allowed("brand", new Revoke(id("below")), new Revoke(WHOLESALE));
-        assertThat(world.refused("shop", admit("cart", Optional.of(WHOLESALE)))).isEqualTo(Reason.AUTH_REVOKED);
+                .isEqualTo(RefusalReason.NOT_AUTHORISED);
+        assertThat(world.refused("carrier", new RevokeStatement(id("below")))).isEqualTo(RefusalReason.NOT_AUTHORISED);
+        world.allowed("brand", new RevokeStatement(id("below")), new RevokeStatement(WHOLESALE));
+        assertThat(world.refused("shop", admit("cart", Optional.of(WHOLESALE)))).isEqualTo(RefusalReason.AUTH_REVOKED);
     }
 
     @Test
     void onlyTheBrandShipsInTheCustodiansPlaceAndCustodyWaitsForTheReceipt() {
         atTheShop(0, 9);
-        Ship handedOn = new Ship(items(0, 9), CARRIER, Optional.of(SHOP), NONE);
+        ShipStatement handedOn = new ShipStatement(items(0, 9), CARRIER, Optional.of(SHOP), NONE);
 
-        assertThat(world.refused("carrier", handedOn)).isEqualTo(Reason.NOT_AUTHORISED);
+        assertThat(world.refused("carrier", handedOn)).isEqualTo(RefusalReason.NOT_AUTHORISED);
         assertThat(world.refused(
-                        "carrier", new Ship(items(0, 9), CARRIER, Optional.of(SHOP), NONE.withAuth(AUTH_CARRIER))))
-                .isEqualTo(Reason.NOT_AUTHORISED);
-        assertThat(world.refused("brand", new Ship(items(0, 10), CARRIER, Optional.of(SHOP), NONE)))
-                .isEqualTo(Reason.CUSTODY);
+                        "carrier",
+                        new ShipStatement(items(0, 9), CARRIER, Optional.of(SHOP), NONE.withAuth(AUTH_CARRIER))))
+                .isEqualTo(RefusalReason.NOT_AUTHORISED);
+        assertThat(world.refused("brand", new ShipStatement(items(0, 10), CARRIER, Optional.of(SHOP), NONE)))
+                .isEqualTo(RefusalReason.CUSTODY);
         world.allowed("brand", handedOn);
         assertThat(world.item(0).text("c")).isEqualTo(SHOP);
-        assertThat(world.refused("shop", new Sell(items(0, 0), AS_SHOP))).isEqualTo(Reason.STATE);
-        world.allowed("carrier", new Receive(items(0, 9), NONE.withAuth(AUTH_CARRIER)));
+        assertThat(world.refused("shop", new SellStatement(items(0, 0), AS_SHOP)))
+                .isEqualTo(RefusalReason.STATE);
+        world.allowed("carrier", new ReceiveStatement(items(0, 9), NONE.withAuth(AUTH_CARRIER)));
     }
 
     @Test
     void aUnitUnderWayIsTurnedRoundAndSoldItemsAreNotTakenBack() {
-        Goods box = Goods.unit(id("box"));
+        EventGoods box = EventGoods.unit(id("box"));
         world.allowed(
                 "brand",
-                new Pack(id("box"), new Packing.Contents(((Goods.Loose) items(20, 29)).items(), List.of()), NONE),
-                new Ship(box, SHOP, NONE));
-        assertThat(world.refused("brand", new Ship(box, BRAND, Optional.of(SHOP), NONE)))
-                .isEqualTo(Reason.CUSTODY);
-        world.allowed("brand", new Ship(box, BRAND, Optional.of(BRAND), NONE));
-        assertThat(world.refused("shop", new Receive(box, AS_SHOP))).isEqualTo(Reason.CUSTODY);
+                new PackStatement(
+                        id("box"),
+                        new PackingStatement.Contents(((EventGoods.Loose) items(20, 29)).items(), List.of()),
+                        NONE),
+                new ShipStatement(box, SHOP, NONE));
+        assertThat(world.refused("brand", new ShipStatement(box, BRAND, Optional.of(SHOP), NONE)))
+                .isEqualTo(RefusalReason.CUSTODY);
+        world.allowed("brand", new ShipStatement(box, BRAND, Optional.of(BRAND), NONE));
+        assertThat(world.refused("shop", new ReceiveStatement(box, AS_SHOP))).isEqualTo(RefusalReason.CUSTODY);
 
         atTheShop(0, 0);
-        world.allowed("shop", new Sell(items(0, 0), AS_SHOP));
-        assertThat(world.refused("brand", new Ship(items(0, 0), BRAND, Optional.of(SHOP), NONE)))
-                .isEqualTo(Reason.STATE);
+        world.allowed("shop", new SellStatement(items(0, 0), AS_SHOP));
+        assertThat(world.refused("brand", new ShipStatement(items(0, 0), BRAND, Optional.of(SHOP), NONE)))
+                .isEqualTo(RefusalReason.STATE);
     }
 
     @Test
@@ -134,34 +139,37 @@ class BrandPowersTest {
         atTheShop(0, 9);
         world.allowed(
                 "brand",
-                new Lot(LOT, PRODUCT, Optional.empty()),
-                new Lot(id("other"), PRODUCT, Optional.empty()),
-                auth(WHOLESALE, SHOP, Act.RELEASE));
-        assertThat(world.refused("shop", new AssignLot(items(0, 4), LOT, NONE.withAuth(WHOLESALE))))
-                .isEqualTo(Reason.NOT_AUTHORISED);
+                new LotStatement(LOT, PRODUCT, Optional.empty()),
+                new LotStatement(id("other"), PRODUCT, Optional.empty()),
+                auth(WHOLESALE, SHOP, AuthorisedAct.RELEASE));
+        assertThat(world.refused("shop", new AssignLotStatement(items(0, 4), LOT, NONE.withAuth(WHOLESALE))))
+                .isEqualTo(RefusalReason.NOT_AUTHORISED);
 
         world.allowed(
                 "brand",
-                new AssignLot(items(0, 4), LOT, NONE),
-                new Recall(new Scope.OfLot(LOT), Optional.empty(), Optional.empty()));
+                new AssignLotStatement(items(0, 4), LOT, NONE),
+                new RecallStatement(new RecallScope.OfLot(LOT), Optional.empty(), Optional.empty()));
 
-        assertThat(world.refused("shop", new Sell(items(4, 4), AS_SHOP))).isEqualTo(Reason.RECALLED);
-        world.allowed("shop", new Sell(items(5, 5), AS_SHOP));
-        assertThat(world.refused("brand", new AssignLot(items(0, 0), id("other"), NONE)))
-                .isEqualTo(Reason.RECALLED);
+        assertThat(world.refused("shop", new SellStatement(items(4, 4), AS_SHOP)))
+                .isEqualTo(RefusalReason.RECALLED);
+        world.allowed("shop", new SellStatement(items(5, 5), AS_SHOP));
+        assertThat(world.refused("brand", new AssignLotStatement(items(0, 0), id("other"), NONE)))
+                .isEqualTo(RefusalReason.RECALLED);
     }
 
     @Test
     void aSoldItemIsRepairedOnlyByItsBrandAndStaysSold() {
         ItemName lamp = new ItemName(REF, 0);
-        Building.Parts battery = new Building.Parts(((Goods.Loose) items(50, 50)).items(), List.of());
+        AssemblyStatement.Parts battery =
+                new AssemblyStatement.Parts(((EventGoods.Loose) items(50, 50)).items(), List.of());
         atTheShop(0, 0);
-        world.allowed("shop", new Sell(items(0, 0), AS_SHOP));
-        world.allowed("brand", new Assemble(lamp, battery, NONE), auth(WHOLESALE, SHOP, Act.DISASSEMBLE));
+        world.allowed("shop", new SellStatement(items(0, 0), AS_SHOP));
+        world.allowed(
+                "brand", new AssembleStatement(lamp, battery, NONE), auth(WHOLESALE, SHOP, AuthorisedAct.DISASSEMBLE));
 
-        assertThat(world.refused("shop", new Disassemble(lamp, battery, NONE.withAuth(WHOLESALE))))
-                .isEqualTo(Reason.NOT_AUTHORISED);
-        world.allowed("brand", new Disassemble(lamp, battery, NONE));
+        assertThat(world.refused("shop", new DisassembleStatement(lamp, battery, NONE.withAuth(WHOLESALE))))
+                .isEqualTo(RefusalReason.NOT_AUTHORISED);
+        world.allowed("brand", new DisassembleStatement(lamp, battery, NONE));
 
         assertThat(world.item(0).text("s")).isEqualTo("sold");
         assertThat(world.item(50).text("c")).isEqualTo(BRAND);

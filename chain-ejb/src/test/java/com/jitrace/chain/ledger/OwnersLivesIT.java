@@ -2,19 +2,19 @@ package com.jitrace.chain.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.entry.Cancel;
-import com.jitrace.chain.entry.Claim;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Dispute;
+import com.jitrace.chain.entry.CancelStatement;
+import com.jitrace.chain.entry.DisputeStatement;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventPlace;
 import com.jitrace.chain.entry.ItemName;
-import com.jitrace.chain.entry.OwnersWord;
-import com.jitrace.chain.entry.Place;
-import com.jitrace.chain.entry.Recovery;
-import com.jitrace.chain.entry.RecoveryNotice;
-import com.jitrace.chain.entry.Return;
-import com.jitrace.chain.entry.Sell;
+import com.jitrace.chain.entry.OwnerClaimStatement;
+import com.jitrace.chain.entry.OwnerRecoveryStatement;
+import com.jitrace.chain.entry.OwnerSignedStatement;
+import com.jitrace.chain.entry.OwnerTransferStatement;
+import com.jitrace.chain.entry.RecoveryNoticeStatement;
+import com.jitrace.chain.entry.ReturnStatement;
+import com.jitrace.chain.entry.SellStatement;
 import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.entry.Transfer;
 import com.jitrace.chain.signing.SecretKey;
 import java.time.Duration;
 import java.util.List;
@@ -76,7 +76,7 @@ class OwnersLivesIT {
                 return Optional.empty();
             }
             boolean ownKey = before.equals(Optional.of(person.key()))
-                    && (statement instanceof OwnersWord || statement instanceof Transfer);
+                    && (statement instanceof OwnerSignedStatement || statement instanceof OwnerTransferStatement);
             Optional<String> loss = before.filter(key -> !before.equals(owner()))
                     .map(key -> (sold ? "sale: " : "word: ") + (ownKey ? "own key" : justify(statement)));
             note(statement, ownKey);
@@ -84,7 +84,7 @@ class OwnersLivesIT {
         }
 
         private String justify(Statement statement) {
-            boolean recovery = statement instanceof Recovery;
+            boolean recovery = statement instanceof OwnerRecoveryStatement;
             assertThat(recovery || !sold)
                     .as("seed %d: %s ended a backed ownership", seed, statement.type())
                     .isTrue();
@@ -95,11 +95,11 @@ class OwnersLivesIT {
         }
 
         private void note(Statement statement, boolean ownKey) {
-            if (ownKey || statement instanceof Claim || statement instanceof Recovery) {
+            if (ownKey || statement instanceof OwnerClaimStatement || statement instanceof OwnerRecoveryStatement) {
                 silentSince = NEVER;
             }
             switch (statement.type()) {
-                case "sell", "return" -> sold = statement instanceof Sell;
+                case "sell", "return" -> sold = statement instanceof SellStatement;
                 case "recover-notice" -> silentSince = world.time;
                 case "dispute" -> disputedSince = world.time;
                 case "uphold", "claim" -> disputedSince = NEVER;
@@ -108,17 +108,17 @@ class OwnersLivesIT {
         }
 
         private Statement attempt(SigningOwner person) {
-            Details here = Details.none().withPlace(Place.of("FR-IDF"));
+            EventDetails here = EventDetails.none().withPlace(EventPlace.of("FR-IDF"));
             return switch (random.nextInt(12)) {
-                case 0 -> new Sell(World.items(3, 3), here);
-                case 1 -> new Return(World.items(3, 3), here);
+                case 0 -> new SellStatement(World.items(3, 3), here);
+                case 1 -> new ReturnStatement(World.items(3, 3), here);
                 case 2 -> person.claim();
-                case 3 -> person.say(anyOf(List.of(OwnersWord.Kind.values())));
+                case 3 -> person.say(anyOf(List.of(OwnerSignedStatement.Kind.values())));
                 case 4 -> person.handTo(anybody());
-                case 5 -> new RecoveryNotice(ITEM, person.key(), Optional.empty());
+                case 5 -> new RecoveryNoticeStatement(ITEM, person.key(), Optional.empty());
                 case 6, 7 -> person.recover();
-                case 8 -> owner().isPresent() ? new Cancel(World.items(3, 3), here) : person.claim();
-                default -> new Dispute(anyOf(List.of(Dispute.Kind.values())), ITEM);
+                case 8 -> owner().isPresent() ? new CancelStatement(World.items(3, 3), here) : person.claim();
+                default -> new DisputeStatement(anyOf(List.of(DisputeStatement.Kind.values())), ITEM);
             };
         }
 

@@ -11,37 +11,37 @@ import static com.jitrace.chain.ledger.World.issue;
 import static com.jitrace.chain.ledger.World.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.entry.Act;
-import com.jitrace.chain.entry.Assemble;
-import com.jitrace.chain.entry.Building;
-import com.jitrace.chain.entry.Cancel;
+import com.jitrace.chain.entry.AssembleStatement;
+import com.jitrace.chain.entry.AssemblyStatement;
+import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.BatchRefusal;
+import com.jitrace.chain.entry.CancelStatement;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Claim;
-import com.jitrace.chain.entry.Correct;
-import com.jitrace.chain.entry.Destroy;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Disassemble;
+import com.jitrace.chain.entry.CorrectStatement;
+import com.jitrace.chain.entry.CountedPartsStatement;
+import com.jitrace.chain.entry.DestroyStatement;
+import com.jitrace.chain.entry.DisassembleStatement;
 import com.jitrace.chain.entry.EntryName;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Issue;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.EventPlace;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.IssueCodesStatement;
 import com.jitrace.chain.entry.ItemName;
-import com.jitrace.chain.entry.Lot;
-import com.jitrace.chain.entry.Observe;
-import com.jitrace.chain.entry.Pack;
-import com.jitrace.chain.entry.Packing.Contents;
-import com.jitrace.chain.entry.Place;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Receive;
-import com.jitrace.chain.entry.Refusal;
-import com.jitrace.chain.entry.Return;
-import com.jitrace.chain.entry.Sell;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.LotStatement;
+import com.jitrace.chain.entry.ObserveStatement;
+import com.jitrace.chain.entry.OwnerClaimStatement;
+import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackingStatement.Contents;
+import com.jitrace.chain.entry.ReceiveStatement;
+import com.jitrace.chain.entry.ReturnStatement;
+import com.jitrace.chain.entry.SellStatement;
+import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.entry.Stock;
-import com.jitrace.chain.entry.Unpack;
+import com.jitrace.chain.entry.UnpackStatement;
+import com.jitrace.chain.merkle.DomainSeparationTag;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.LogTree;
-import com.jitrace.chain.merkle.Tag;
+import com.jitrace.chain.merkle.MerkleLogTree;
 import com.jitrace.chain.signing.SignedBatch;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -70,24 +70,24 @@ final class RandomWalk {
     RandomWalk(long seed, Map<String, Integer> taken) {
         this.taken = taken;
         random = new Random(seed);
-        List<Act> all = List.of(
-                Act.ASSEMBLE,
-                Act.CANCEL,
-                Act.CORRECT,
-                Act.DESTROY,
-                Act.DISASSEMBLE,
-                Act.OBSERVE,
-                Act.PACK,
-                Act.RECEIVE,
-                Act.RETURN,
-                Act.SELL,
-                Act.SHIP,
-                Act.STOCK,
-                Act.UNPACK);
+        List<AuthorisedAct> all = List.of(
+                AuthorisedAct.ASSEMBLE,
+                AuthorisedAct.CANCEL,
+                AuthorisedAct.CORRECT,
+                AuthorisedAct.DESTROY,
+                AuthorisedAct.DISASSEMBLE,
+                AuthorisedAct.OBSERVE,
+                AuthorisedAct.PACK,
+                AuthorisedAct.RECEIVE,
+                AuthorisedAct.RETURN,
+                AuthorisedAct.SELL,
+                AuthorisedAct.SHIP,
+                AuthorisedAct.STOCK,
+                AuthorisedAct.UNPACK);
         for (String party : List.of(SHOP, CARRIER)) {
-            world.allowed("brand", auth(id("all of " + party), party, all.toArray(new Act[0])));
+            world.allowed("brand", auth(id("all of " + party), party, all.toArray(new AuthorisedAct[0])));
         }
-        world.allowed("brand", new Lot(LOT, PRODUCT, Optional.empty()));
+        world.allowed("brand", new LotStatement(LOT, PRODUCT, Optional.empty()));
         sketch.items.forEach((index, thing) -> thing.history.add(Hash.ZERO));
     }
 
@@ -95,14 +95,14 @@ final class RandomWalk {
         return of.get(random.nextInt(of.size()));
     }
 
-    private Details details(String author) {
-        Details paris = Details.none().withPlace(Place.of("FR-IDF"));
+    private EventDetails details(String author) {
+        EventDetails paris = EventDetails.none().withPlace(EventPlace.of("FR-IDF"));
         return author.equals(BRAND) ? paris : paris.withAuth(id("all of " + author));
     }
 
-    private Goods.Loose some(int first) {
+    private EventGoods.Loose some(int first) {
         int last = Math.min(ITEMS - 1, first + random.nextInt(4) / 2);
-        return (Goods.Loose) Goods.items(REF, Ranges.of(first, last));
+        return (EventGoods.Loose) EventGoods.items(REF, IndexRanges.of(first, last));
     }
 
     private String unit() {
@@ -116,17 +116,17 @@ final class RandomWalk {
     }
 
     private Statement moved(String act, int first, String unit, boolean whole, String author) {
-        Goods goods = whole ? Goods.unit(unit) : some(first);
-        Details details = details(author);
+        EventGoods goods = whole ? EventGoods.unit(unit) : some(first);
+        EventDetails details = details(author);
         return switch (act) {
-            case "ship" -> new Ship(goods, one(PARTIES), details);
-            case "receive" -> new Receive(goods, details);
-            case "observe" -> new Observe(goods, "inspection", details);
-            case "correct" -> new Correct(goods, last(author), details);
-            case "sell" -> new Sell(some(first), details);
-            case "return" -> new Return(some(first), details);
-            case "cancel" -> new Cancel(some(first), details);
-            default -> new Destroy(some(first), details);
+            case "ship" -> new ShipStatement(goods, one(PARTIES), details);
+            case "receive" -> new ReceiveStatement(goods, details);
+            case "observe" -> new ObserveStatement(goods, "inspection", details);
+            case "correct" -> new CorrectStatement(goods, last(author), details);
+            case "sell" -> new SellStatement(some(first), details);
+            case "return" -> new ReturnStatement(some(first), details);
+            case "cancel" -> new CancelStatement(some(first), details);
+            default -> new DestroyStatement(some(first), details);
         };
     }
 
@@ -143,30 +143,36 @@ final class RandomWalk {
     private Statement packed(boolean into, int first, String unit, String author) {
         Contents contents = random.nextInt(4) == 0 ? Contents.of(unit()) : Contents.of(some(first));
         return contents.units().contains(unit)
-                ? new Observe(Goods.unit(unit), "inspection", details(author))
-                : into ? new Pack(unit, contents, details(author)) : new Unpack(unit, contents, details(author));
+                ? new ObserveStatement(EventGoods.unit(unit), "inspection", details(author))
+                : into
+                        ? new PackStatement(unit, contents, details(author))
+                        : new UnpackStatement(unit, contents, details(author));
     }
 
     private Statement built(boolean into, int first, ItemName parent, String author) {
-        List<Building.Quantity> screws =
-                random.nextBoolean() ? List.of(new Building.Quantity(LOT, 1 + random.nextInt(5))) : List.of();
+        List<AssemblyStatement.Quantity> screws =
+                random.nextBoolean() ? List.of(new AssemblyStatement.Quantity(LOT, 1 + random.nextInt(5))) : List.of();
         boolean items = screws.isEmpty() || random.nextBoolean();
-        Building.Parts parts = new Building.Parts(items ? some(first).items() : List.of(), screws);
-        return into ? new Assemble(parent, parts, details(author)) : new Disassemble(parent, parts, details(author));
+        AssemblyStatement.Parts parts =
+                new AssemblyStatement.Parts(items ? some(first).items() : List.of(), screws);
+        return into
+                ? new AssembleStatement(parent, parts, details(author))
+                : new DisassembleStatement(parent, parts, details(author));
     }
 
     private Statement flowed(String author) {
-        Stock.Flow flow = one(List.of(Stock.Flow.values()));
-        Optional<String> to = flow == Stock.Flow.OVER ? Optional.of(one(PARTIES)) : Optional.empty();
-        return new Stock(LOT, flow, 1 + random.nextInt(9), to, details(author));
+        CountedPartsStatement.Flow flow = one(List.of(CountedPartsStatement.Flow.values()));
+        Optional<String> to = flow == CountedPartsStatement.Flow.OVER ? Optional.of(one(PARTIES)) : Optional.empty();
+        return new CountedPartsStatement(LOT, flow, 1 + random.nextInt(9), to, details(author));
     }
 
     private Statement claimed(int index) {
         ItemName name = new ItemName(REF, index);
         String k = key("anna").publicKey().base64();
         long q = world.item(index).optionalWhole("q").orElse(0L);
-        byte[] content = Tag.CLAIM.before(Claim.signed(world.genesis.chainId(), name, k, q));
-        return new Claim(
+        byte[] content =
+                DomainSeparationTag.CLAIM.before(OwnerClaimStatement.signed(world.genesis.chainId(), name, k, q));
+        return new OwnerClaimStatement(
                 name,
                 Optional.empty(),
                 k,
@@ -228,7 +234,9 @@ final class RandomWalk {
             case "end" -> moved(one(List.of("cancel", "destroy", "observe")), first, unit, whole, author);
             default -> moved(act, first, unit, whole, author);
         };
-        say(statement instanceof Claim || statement instanceof Issue ? BRAND : author, statement);
+        say(
+                statement instanceof OwnerClaimStatement || statement instanceof IssueCodesStatement ? BRAND : author,
+                statement);
     }
 
     private static ItemName consumer(Sketch.Thing item) {
@@ -238,7 +246,7 @@ final class RandomWalk {
     private void say(String author, Statement statement) {
         SignedBatch batch = world.batch(NAMES.getOrDefault(author, author), statement);
         Hash before = world.state.seal();
-        Optional<Refusal> refusal = world.execute(batch);
+        Optional<BatchRefusal> refusal = world.execute(batch);
         if (refusal.isPresent()) {
             assertThat(world.state.seal()).as("after %s", refusal.get()).isEqualTo(before);
             taken.merge("refused", 1, Integer::sum);
@@ -246,19 +254,24 @@ final class RandomWalk {
         }
         taken.merge(statement.type(), 1, Integer::sum);
         EntryName name = new EntryName(batch.batchId(), 0);
-        sketch.draw(statement, author, name, LogTree.leafHash(batch.entries().get(0)));
-        issued += statement instanceof Issue issue ? issue.count() : 0;
+        sketch.draw(
+                statement, author, name, MerkleLogTree.leafHash(batch.entries().get(0)));
+        issued += statement instanceof IssueCodesStatement issue ? issue.count() : 0;
         said.add(name);
         authors.add(author);
     }
 
     /** The ledger writes only one key when a unit moves. The result must be the same as if it wrote every item. */
     void itemsAreWhereTheSketchSaysTheyAre() {
-        Context reader = new Context(
-                world.state, world.genesis.chainId(), BRAND, new Moment(1, world.time), new PriorStates(Hash.ZERO));
+        EntryContext reader = new EntryContext(
+                world.state,
+                world.genesis.chainId(),
+                BRAND,
+                new ExecutionTime(1, world.time),
+                new UndoRecord(Hash.ZERO));
         sketch.items.forEach((index, thing) -> {
-            Item item = new Item(world.item(index));
-            Custody holding = Custody.of(reader, item);
+            LedgerItem item = new LedgerItem(world.item(index));
+            CustodyRules holding = CustodyRules.of(reader, item);
             assertThat(item.status()).as("status of %d", index).isEqualTo(thing.status);
             assertThat(item.fields().optionalText("u").orElse(""))
                     .as("unit of %d", index)
@@ -283,7 +296,7 @@ final class RandomWalk {
                 ? CanonicalJson.EMPTY.with("h", "").with("n", 0)
                 : CanonicalJson.EMPTY.with("h", world.item(99).text("h")).with("n", 1);
         for (Hash leaf : leaves.subList(skipped, leaves.size())) {
-            fields = Item.remembered(fields, leaf);
+            fields = LedgerItem.remembered(fields, leaf);
         }
         assertThat(value.text("h")).isEqualTo(fields.text("h"));
         assertThat(value.whole("n")).isEqualTo(fields.whole("n"));

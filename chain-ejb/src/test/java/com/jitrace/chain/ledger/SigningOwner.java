@@ -1,12 +1,12 @@
 package com.jitrace.chain.ledger;
 
-import com.jitrace.chain.entry.Claim;
 import com.jitrace.chain.entry.ItemName;
-import com.jitrace.chain.entry.OwnersWord;
-import com.jitrace.chain.entry.Recovery;
-import com.jitrace.chain.entry.Transfer;
+import com.jitrace.chain.entry.OwnerClaimStatement;
+import com.jitrace.chain.entry.OwnerRecoveryStatement;
+import com.jitrace.chain.entry.OwnerSignedStatement;
+import com.jitrace.chain.entry.OwnerTransferStatement;
+import com.jitrace.chain.merkle.DomainSeparationTag;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.Tag;
 import com.jitrace.chain.signing.SecretKey;
 import java.util.Base64;
 import java.util.Optional;
@@ -17,29 +17,40 @@ record SigningOwner(World world, ItemName item, SecretKey secret) {
         return secret.publicKey().base64();
     }
 
-    Claim claim() {
-        return new Claim(
-                item, Optional.empty(), key(), sign(Tag.CLAIM.before(Claim.signed(chain(), item, key(), sequence()))));
+    OwnerClaimStatement claim() {
+        return new OwnerClaimStatement(
+                item,
+                Optional.empty(),
+                key(),
+                sign(DomainSeparationTag.CLAIM.before(OwnerClaimStatement.signed(chain(), item, key(), sequence()))));
     }
 
-    OwnersWord say(OwnersWord.Kind kind) {
-        return new OwnersWord(kind, item, sign(Tag.OWNER.before(OwnersWord.signed(chain(), kind, item, sequence()))));
+    OwnerSignedStatement say(OwnerSignedStatement.Kind kind) {
+        return new OwnerSignedStatement(
+                kind,
+                item,
+                sign(DomainSeparationTag.OWNER.before(OwnerSignedStatement.signed(chain(), kind, item, sequence()))));
     }
 
-    Recovery recover() {
-        return new Recovery(item, key(), sign(Tag.OWNER.before(Recovery.signed(chain(), item, key(), sequence()))));
+    OwnerRecoveryStatement recover() {
+        return new OwnerRecoveryStatement(
+                item,
+                key(),
+                sign(DomainSeparationTag.OWNER.before(
+                        OwnerRecoveryStatement.signed(chain(), item, key(), sequence()))));
     }
 
-    Transfer handTo(SigningOwner taker) {
+    OwnerTransferStatement handTo(SigningOwner taker) {
         long notAfter = world.time + 60_000;
-        byte[] offer = Tag.OFFER.before(Transfer.Offer.signed(chain(), taker.key(), item, notAfter, sequence()));
-        String accepted = taker.sign(Tag.ACCEPT.before(
-                Transfer.Accept.signed(item, taker.key(), Hash.over(offer).hex())));
-        return new Transfer(
+        byte[] offer = DomainSeparationTag.OFFER.before(
+                OwnerTransferStatement.Offer.signed(chain(), taker.key(), item, notAfter, sequence()));
+        String accepted = taker.sign(DomainSeparationTag.ACCEPT.before(OwnerTransferStatement.Accept.signed(
+                item, taker.key(), Hash.over(offer).hex())));
+        return new OwnerTransferStatement(
                 item,
                 taker.key(),
-                new Transfer.Offer(taker.key(), notAfter, sign(offer)),
-                new Transfer.Accept(accepted, accepted));
+                new OwnerTransferStatement.Offer(taker.key(), notAfter, sign(offer)),
+                new OwnerTransferStatement.Accept(accepted, accepted));
     }
 
     private long sequence() {

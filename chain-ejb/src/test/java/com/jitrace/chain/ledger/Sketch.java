@@ -2,26 +2,26 @@ package com.jitrace.chain.ledger;
 
 import static com.jitrace.chain.ledger.World.BRAND;
 
-import com.jitrace.chain.entry.Assemble;
+import com.jitrace.chain.entry.AssembleStatement;
+import com.jitrace.chain.entry.AssemblyStatement;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Building;
-import com.jitrace.chain.entry.Cancel;
-import com.jitrace.chain.entry.Claim;
-import com.jitrace.chain.entry.Correct;
-import com.jitrace.chain.entry.Destroy;
-import com.jitrace.chain.entry.Disassemble;
+import com.jitrace.chain.entry.CancelStatement;
+import com.jitrace.chain.entry.CorrectStatement;
+import com.jitrace.chain.entry.CountedPartsStatement;
+import com.jitrace.chain.entry.DestroyStatement;
+import com.jitrace.chain.entry.DisassembleStatement;
 import com.jitrace.chain.entry.EntryName;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Movement;
-import com.jitrace.chain.entry.Pack;
-import com.jitrace.chain.entry.Packing;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Receive;
-import com.jitrace.chain.entry.Return;
-import com.jitrace.chain.entry.Sell;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.MovementStatement;
+import com.jitrace.chain.entry.OwnerClaimStatement;
+import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackingStatement;
+import com.jitrace.chain.entry.ReceiveStatement;
+import com.jitrace.chain.entry.ReturnStatement;
+import com.jitrace.chain.entry.SellStatement;
+import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.entry.Stock;
 import com.jitrace.chain.merkle.Hash;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -76,7 +76,7 @@ final class Sketch {
     static List<Integer> indices(List<BatchItems> items) {
         List<Integer> indices = new ArrayList<>();
         for (BatchItems some : items) {
-            for (Ranges.Range range : some.ranges().ranges()) {
+            for (IndexRanges.Range range : some.ranges().ranges()) {
                 for (int i = range.first(); i <= range.last(); i++) {
                     indices.add(i);
                 }
@@ -99,22 +99,22 @@ final class Sketch {
 
     /** Applies an accepted statement. */
     void draw(Statement statement, String author, EntryName name, Hash leaf) {
-        if (statement instanceof Movement movement) {
-            List<Thing> named = movement.goods() instanceof Goods.Loose loose
+        if (statement instanceof MovementStatement movement) {
+            List<Thing> named = movement.goods() instanceof EventGoods.Loose loose
                     ? things(loose.items())
-                    : List.of(unit(((Goods.OfUnit) movement.goods()).unit()));
+                    : List.of(unit(((EventGoods.OfUnit) movement.goods()).unit()));
             named.forEach(thing -> move(movement, author, name.toString(), thing));
             named.forEach(thing -> thing.history.add(leaf));
-            if (movement.goods() instanceof Goods.OfUnit unit) {
+            if (movement.goods() instanceof EventGoods.OfUnit unit) {
                 spread(unit.unit());
             }
-        } else if (statement instanceof Packing packing) {
+        } else if (statement instanceof PackingStatement packing) {
             pack(packing, author, name.toString(), leaf);
-        } else if (statement instanceof Building building) {
+        } else if (statement instanceof AssemblyStatement building) {
             build(building, author, name.toString(), leaf);
-        } else if (statement instanceof Stock flow) {
+        } else if (statement instanceof CountedPartsStatement flow) {
             flow(flow, author);
-        } else if (statement instanceof Claim claim) {
+        } else if (statement instanceof OwnerClaimStatement claim) {
             Thing item = item(claim.item().index());
             item.about(name.toString());
             item.addressee = item.inside.isEmpty() ? item.addressee : NOBODY;
@@ -124,28 +124,28 @@ final class Sketch {
         }
     }
 
-    private void move(Movement movement, String author, String name, Thing thing) {
-        if (movement instanceof Correct correct) {
+    private void move(MovementStatement movement, String author, String name, Thing thing) {
+        if (movement instanceof CorrectStatement correct) {
             thing.back(correct.entry().toString());
             thing.last = name;
             return;
         }
         thing.about(name);
-        if (movement instanceof Ship ship) {
+        if (movement instanceof ShipStatement ship) {
             out(thing);
             thing.addressee = ship.to();
-        } else if (movement instanceof Receive) {
+        } else if (movement instanceof ReceiveStatement) {
             thing.custodian = author;
             thing.addressee = NOBODY;
-        } else if (movement instanceof Sell) {
+        } else if (movement instanceof SellStatement) {
             out(thing);
             thing.status = "sold";
-        } else if (movement instanceof Return) {
+        } else if (movement instanceof ReturnStatement) {
             thing.status = "released";
             thing.custodian = author;
-        } else if (movement instanceof Cancel || movement instanceof Destroy) {
+        } else if (movement instanceof CancelStatement || movement instanceof DestroyStatement) {
             out(thing);
-            thing.status = movement instanceof Cancel ? "cancelled" : "destroyed";
+            thing.status = movement instanceof CancelStatement ? "cancelled" : "destroyed";
             thing.addressee = NOBODY;
         }
     }
@@ -173,7 +173,7 @@ final class Sketch {
         });
     }
 
-    private void pack(Packing packing, String author, String name, Hash leaf) {
+    private void pack(PackingStatement packing, String author, String name, Hash leaf) {
         Thing unit = units.computeIfAbsent(packing.unit(), id -> {
             Thing fresh = new Thing();
             fresh.custodian = author;
@@ -183,18 +183,18 @@ final class Sketch {
         packing.contents().units().forEach(id -> contents.add(unit(id)));
         for (Thing thing : contents) {
             thing.about(name);
-            thing.inside = packing instanceof Pack ? packing.unit() : NOBODY;
+            thing.inside = packing instanceof PackStatement ? packing.unit() : NOBODY;
             thing.history.add(leaf);
         }
         unit.about(name);
         unit.history.add(leaf);
     }
 
-    private void build(Building building, String author, String name, Hash leaf) {
+    private void build(AssemblyStatement building, String author, String name, Hash leaf) {
         Thing parent = item(building.item().index());
         parent.about(name);
         parent.history.add(leaf);
-        boolean into = building instanceof Assemble;
+        boolean into = building instanceof AssembleStatement;
         for (Thing part : things(building.parts().items())) {
             part.about(name);
             part.status = into ? "consumed" : "released";
@@ -202,14 +202,14 @@ final class Sketch {
             part.custodian = author;
             part.history.add(leaf);
         }
-        for (Building.Quantity some : building.parts().stock()) {
+        for (AssemblyStatement.Quantity some : building.parts().stock()) {
             String item = building.item().toString();
             stock.merge(into ? author : item, -some.qty(), Long::sum);
-            stock.merge(building instanceof Disassemble ? author : item, some.qty(), Long::sum);
+            stock.merge(building instanceof DisassembleStatement ? author : item, some.qty(), Long::sum);
         }
     }
 
-    private void flow(Stock flow, String author) {
+    private void flow(CountedPartsStatement flow, String author) {
         switch (flow.flow()) {
             case IN -> {
                 stock.merge(author, flow.qty(), Long::sum);

@@ -2,28 +2,28 @@ package com.jitrace.chain.ledger;
 
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.ValidatorSet;
-import com.jitrace.chain.checkpoint.Vkey;
-import com.jitrace.chain.entry.Act;
-import com.jitrace.chain.entry.Authorise;
+import com.jitrace.chain.checkpoint.VerificationKey;
+import com.jitrace.chain.entry.AuthoriseStatement;
+import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.BatchRefusal;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Governed;
-import com.jitrace.chain.entry.Issue;
-import com.jitrace.chain.entry.Licence;
-import com.jitrace.chain.entry.Party;
-import com.jitrace.chain.entry.Product;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Reason;
-import com.jitrace.chain.entry.Refusal;
-import com.jitrace.chain.entry.Release;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.GovernanceStatement;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.IssueCodesStatement;
+import com.jitrace.chain.entry.LicenceStatement;
+import com.jitrace.chain.entry.NewPartyStatement;
+import com.jitrace.chain.entry.ProductStatement;
+import com.jitrace.chain.entry.RefusalReason;
+import com.jitrace.chain.entry.ReleaseStatement;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.ItemTree;
-import com.jitrace.chain.merkle.StateTree;
+import com.jitrace.chain.merkle.ItemMerkleTree;
+import com.jitrace.chain.merkle.StateMerkleTree;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.OpenedBatch;
-import com.jitrace.chain.signing.Operators;
+import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.ParsedBatch;
 import com.jitrace.chain.signing.PublicKey;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
@@ -48,16 +48,16 @@ public final class World {
             "test.example/jitrace",
             List.of(new Genesis.Operator("op1", key("operator").publicKey())),
             1,
-            new ValidatorSet(List.of(new Vkey("v1", key("validator").publicKey()))));
+            new ValidatorSet(List.of(new VerificationKey("v1", key("validator").publicKey()))));
 
     public final Genesis genesis = GENESIS;
-    public final Ledger ledger = new Ledger(OpenedBatch::signedBy);
-    public final Overlay state = new Overlay(new Nothing());
+    public final Ledger ledger = new Ledger(ParsedBatch::signedBy);
+    public final StateOverlay state = new StateOverlay(new Nothing());
     public long time = START;
     public long height = 1;
     private int nonces;
 
-    private static final class Nothing implements State {
+    private static final class Nothing implements LedgerState {
         @Override
         public Optional<CanonicalJson> value(String key) {
             return Optional.empty();
@@ -74,12 +74,12 @@ public final class World {
         }
 
         @Override
-        public Optional<StateTree.Node> node(StateTree.Place place) {
+        public Optional<StateMerkleTree.Node> node(StateMerkleTree.Place place) {
             return Optional.empty();
         }
 
         @Override
-        public ItemTree.Node node(ItemTree.Place place) {
+        public ItemMerkleTree.Node node(ItemMerkleTree.Place place) {
             throw new IllegalStateException("no node at " + place);
         }
     }
@@ -101,39 +101,41 @@ public final class World {
         return SecretKey.ofSeed(Hash.over(name.getBytes(StandardCharsets.UTF_8)).bytes());
     }
 
-    public static Statement approved(Governed statement) {
+    public static Statement approved(GovernanceStatement statement) {
         return approved(statement, GENESIS.chainId());
     }
 
-    public static Statement approved(Governed statement, String chainId) {
-        return Operators.sign(statement, chainId, "op1", key("operator"));
+    public static Statement approved(GovernanceStatement statement, String chainId) {
+        return OperatorSet.sign(statement, chainId, "op1", key("operator"));
     }
 
-    public static Party party(String name) {
+    public static NewPartyStatement party(String name) {
         String pub = key(name).publicKey().base64();
         return name.equals("brand")
-                ? Party.brand(id(name), "Maison Test", List.of("950600"), id(name + " key"), pub)
-                : Party.partner(id(name), hash(name + " commit"), id(name + " key"), pub);
+                ? NewPartyStatement.brand(id(name), "Maison Test", List.of("950600"), id(name + " key"), pub)
+                : NewPartyStatement.partner(id(name), hash(name + " commit"), id(name + " key"), pub);
     }
 
-    public static Product product() {
-        return new Product(PRODUCT, Optional.of(hash("gtin")), Optional.of(hash("gtin commit")), hash("sheet"));
+    public static ProductStatement product() {
+        return new ProductStatement(
+                PRODUCT, Optional.of(hash("gtin")), Optional.of(hash("gtin commit")), hash("sheet"));
     }
 
-    public static Issue issue(String ref, int count) {
-        return new Issue(ref, BRAND, count, LICENCE, PRODUCT, hash("root"));
+    public static IssueCodesStatement issue(String ref, int count) {
+        return new IssueCodesStatement(ref, BRAND, count, LICENCE, PRODUCT, hash("root"));
     }
 
-    public static Authorise auth(String auth, String to, Act... acts) {
-        return new Authorise(auth, to, List.of("*"), List.of("*"), List.of(acts), 0, START * 2, Optional.empty());
+    public static AuthoriseStatement auth(String auth, String to, AuthorisedAct... acts) {
+        return new AuthoriseStatement(
+                auth, to, List.of("*"), List.of("*"), List.of(acts), 0, START * 2, Optional.empty());
     }
 
-    public static Licence licence(long granted) {
-        return new Licence(List.of(), LICENCE, BRAND, granted, START + 1_000_000);
+    public static LicenceStatement licence(long granted) {
+        return new LicenceStatement(List.of(), LICENCE, BRAND, granted, START + 1_000_000);
     }
 
-    public static Goods items(int first, int last) {
-        return Goods.items(REF, Ranges.of(first, last));
+    public static EventGoods items(int first, int last) {
+        return EventGoods.items(REF, IndexRanges.of(first, last));
     }
 
     /** Registers all parties, issues and releases 100 codes, and authorises shop and carrier. */
@@ -142,9 +144,17 @@ public final class World {
         allowed("shop", approved(party("shop")));
         allowed("carrier", approved(party("carrier")));
         allowed("brand", approved(licence(1000)), product(), issue(REF, 100));
-        allowed("brand", new Release(items(0, 99), Optional.empty(), Details.none()));
-        allowed("brand", auth(AUTH_SHOP, SHOP, Act.RECEIVE, Act.RETURN, Act.SELL, Act.SHIP));
-        allowed("brand", auth(AUTH_CARRIER, CARRIER, Act.CANCEL, Act.RECEIVE, Act.SHIP));
+        allowed("brand", new ReleaseStatement(items(0, 99), Optional.empty(), EventDetails.none()));
+        allowed(
+                "brand",
+                auth(
+                        AUTH_SHOP,
+                        SHOP,
+                        AuthorisedAct.RECEIVE,
+                        AuthorisedAct.RETURN,
+                        AuthorisedAct.SELL,
+                        AuthorisedAct.SHIP));
+        allowed("brand", auth(AUTH_CARRIER, CARRIER, AuthorisedAct.CANCEL, AuthorisedAct.RECEIVE, AuthorisedAct.SHIP));
         return this;
     }
 
@@ -162,15 +172,15 @@ public final class World {
                 .sign(nonce, notAfter, List.of(statements));
     }
 
-    public Optional<Refusal> execute(SignedBatch batch) {
-        OpenedBatch.Opening opening = OpenedBatch.open(batch, genesis.chainId());
-        return opening instanceof OpenedBatch.Closed closed
+    public Optional<BatchRefusal> execute(SignedBatch batch) {
+        ParsedBatch.Opening opening = ParsedBatch.open(batch, genesis.chainId());
+        return opening instanceof ParsedBatch.Closed closed
                 ? Optional.of(closed.refusal())
-                : ledger.execute(((OpenedBatch.Opened) opening).batch(), state, new Moment(height++, time++));
+                : ledger.execute(((ParsedBatch.Opened) opening).batch(), state, new ExecutionTime(height++, time++));
     }
 
     public void allowed(String author, Statement... statements) {
-        Optional<Refusal> refusal = execute(batch(author, statements));
+        Optional<BatchRefusal> refusal = execute(batch(author, statements));
         if (refusal.isPresent()) {
             throw new AssertionError(author + " was refused: " + refusal.get());
         }
@@ -181,11 +191,11 @@ public final class World {
     }
 
     /** The reason for which these statements are refused. */
-    public Reason refused(String author, Statement... statements) {
+    public RefusalReason refused(String author, Statement... statements) {
         return refused(batch(author, statements));
     }
 
-    public Reason refused(SignedBatch batch) {
+    public RefusalReason refused(SignedBatch batch) {
         return execute(batch)
                 .orElseThrow(() -> new AssertionError("not refused"))
                 .reason();

@@ -6,17 +6,17 @@ import static com.jitrace.chain.ledger.World.party;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.block.BlockBody;
-import com.jitrace.chain.checkpoint.Certificate;
+import com.jitrace.chain.checkpoint.CheckpointCertificate;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.ValidatorSet;
-import com.jitrace.chain.checkpoint.Vkey;
-import com.jitrace.chain.gateway.Outcome;
-import com.jitrace.chain.gateway.Submission;
+import com.jitrace.chain.checkpoint.VerificationKey;
+import com.jitrace.chain.gateway.BatchOutcome;
+import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.ledger.World;
-import com.jitrace.chain.merkle.StateTree;
+import com.jitrace.chain.merkle.StateMerkleTree;
 import com.jitrace.chain.node.peer.PeerMessage;
 import com.jitrace.chain.node.peer.Peers;
-import com.jitrace.chain.node.propose.Ordering;
+import com.jitrace.chain.node.propose.BlockOrdering;
 import com.jitrace.chain.signing.BatchSigner;
 import com.jitrace.chain.signing.SignedBatch;
 import java.time.Instant;
@@ -44,7 +44,7 @@ abstract class Cluster {
             List.of(new Genesis.Operator("op1", World.publicKey("operator"))),
             1,
             new ValidatorSet(IntStream.rangeClosed(1, N)
-                    .mapToObj(i -> new Vkey("v" + i, World.publicKey("v" + i)))
+                    .mapToObj(i -> new VerificationKey("v" + i, World.publicKey("v" + i)))
                     .toList()));
     final List<Offered> offered = new ArrayList<>();
     String leader = "v1";
@@ -55,7 +55,7 @@ abstract class Cluster {
     /** Batches that one node forwarded to another. */
     record Offered(String to, List<SignedBatch> batches) {}
 
-    final class Member implements Ordering, Peers, InstantSource {
+    final class Member implements BlockOrdering, Peers, InstantSource {
         final String name;
         MemoryBlocks blocks = new MemoryBlocks();
         MemoryState state = new MemoryState();
@@ -71,7 +71,7 @@ abstract class Cluster {
 
         void boot() {
             node = Optional.of(Node.assemble(new Node.Parts(
-                    genesis, new Identity(name, key(name), key("receipt")), blocks, state, this, this, this)));
+                    genesis, new NodeIdentity(name, key(name), key("receipt")), blocks, state, this, this, this)));
         }
 
         Node node() {
@@ -138,7 +138,7 @@ abstract class Cluster {
         @Override
         public List<String> names() {
             return genesis.validators().stream()
-                    .map(Vkey::name)
+                    .map(VerificationKey::name)
                     .filter(n -> !n.equals(name))
                     .toList();
         }
@@ -209,12 +209,12 @@ abstract class Cluster {
 
     SignedBatch submitted(String to, String name) {
         SignedBatch batch = introduction(name);
-        assertThat(member(to).node().submit(batch)).isInstanceOf(Submission.Accepted.class);
+        assertThat(member(to).node().submit(batch)).isInstanceOf(BatchSubmissionResult.Accepted.class);
         return batch;
     }
 
     boolean isFinal(String at, SignedBatch batch) {
-        return member(at).node().outcome(batch.batchId()) instanceof Outcome.Final;
+        return member(at).node().outcome(batch.batchId()) instanceof BatchOutcome.Final;
     }
 
     void assertAllEqual() {
@@ -222,11 +222,11 @@ abstract class Cluster {
         for (Member member : members) {
             assertThat(member.node().head().haltReason()).isEmpty();
             assertThat(member.node().head().height()).as(member.name).isEqualTo(height);
-            assertThat(StateTree.root(member.state.state()))
-                    .isEqualTo(StateTree.root(member("v1").state.state()));
+            assertThat(StateMerkleTree.root(member.state.state()))
+                    .isEqualTo(StateMerkleTree.root(member("v1").state.state()));
             for (long h = 1; h <= height; h++) {
                 assertThat(member.blocks.body(h)).isEqualTo(member("v1").blocks.body(h));
-                assertThat(Certificate.parse(member.blocks.certificate(h))
+                assertThat(CheckpointCertificate.parse(member.blocks.certificate(h))
                                 .orElseThrow()
                                 .certifiedBy(genesis.validatorSet()))
                         .isTrue();

@@ -3,11 +3,11 @@ package com.jitrace.chain.node;
 import static com.jitrace.chain.ledger.World.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.checkpoint.Certificate;
-import com.jitrace.chain.gateway.Submission;
+import com.jitrace.chain.checkpoint.CheckpointCertificate;
+import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.node.peer.PeerMessage;
-import com.jitrace.chain.node.propose.Ordering;
+import com.jitrace.chain.node.propose.BlockOrdering;
 import com.jitrace.chain.signing.SignedBatch;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,7 @@ class ClusterTest extends Cluster {
         turns(60);
         assertThat(member("v1").node().submit(introduction("brand")))
                 .isInstanceOfSatisfying(
-                        Submission.Busy.class,
+                        BatchSubmissionResult.Busy.class,
                         busy -> assertThat(busy.why()).contains("2 of 4").contains("3 are needed"));
         cut.remove("v3");
         turns(12);
@@ -148,8 +148,8 @@ class ClusterTest extends Cluster {
         turns(1);
         Member late = member("v4");
         late.applied = second;
-        assertThat(late.consumer.ordered(term, order.get(second))).isEqualTo(Ordering.Taking.LATER);
-        assertThat(late.consumer.ordered(term, order.get(second))).isEqualTo(Ordering.Taking.LATER);
+        assertThat(late.consumer.ordered(term, order.get(second))).isEqualTo(BlockOrdering.Taking.LATER);
+        assertThat(late.consumer.ordered(term, order.get(second))).isEqualTo(BlockOrdering.Taking.LATER);
         cut.clear();
         turns(20);
         assertAllEqual();
@@ -166,7 +166,7 @@ class ClusterTest extends Cluster {
         for (String root : List.of("one", "other")) {
             var text = new com.jitrace.chain.checkpoint.CheckpointText(
                     genesis.origin(), size, com.jitrace.chain.merkle.Hash.hex(World.hash(root)));
-            var line = com.jitrace.chain.checkpoint.SignatureLine.sign(text.text(), "v4", key("v4"));
+            var line = com.jitrace.chain.checkpoint.NoteSignatureLine.sign(text.text(), "v4", key("v4"));
             honest.listener.heard(
                     "v4",
                     new PeerMessage.Standing(
@@ -193,12 +193,13 @@ class ClusterTest extends Cluster {
         long height = late.node().head().height();
         byte[] body = member("v1").blocks.body(height + 1);
         String note = member("v1").blocks.certificate(height + 1);
-        Certificate good = Certificate.parse(note).orElseThrow();
-        Certificate two = new Certificate(good.checkpoint(), good.lines().subList(0, 2));
-        Certificate twice = new Certificate(
+        CheckpointCertificate good = CheckpointCertificate.parse(note).orElseThrow();
+        CheckpointCertificate two =
+                new CheckpointCertificate(good.checkpoint(), good.lines().subList(0, 2));
+        CheckpointCertificate twice = new CheckpointCertificate(
                 good.checkpoint(),
                 List.of(good.lines().get(0), good.lines().get(1), good.lines().get(1)));
-        for (Certificate bad : List.of(two, twice)) {
+        for (CheckpointCertificate bad : List.of(two, twice)) {
             late.listener.heard(
                     "v1",
                     new PeerMessage.Blocks(List.of(new PeerMessage.Certified(body, bad.note())), Optional.empty()));

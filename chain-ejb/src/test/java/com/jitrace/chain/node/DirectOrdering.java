@@ -1,12 +1,12 @@
 package com.jitrace.chain.node;
 
-import com.jitrace.chain.node.propose.Ordering;
+import com.jitrace.chain.node.propose.BlockOrdering;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Delivers proposed bodies at once, in the order of the proposals. */
-public final class DirectOrdering implements Ordering {
+public final class DirectOrdering implements BlockOrdering {
     private Consumer consumer = (ofTerm, body) -> Taking.DONE;
     private volatile Optional<String> trouble = Optional.empty();
 

@@ -2,7 +2,7 @@ package com.jitrace.chain.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.validator.Equivocation;
 import java.io.IOException;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class EquivocationStoreTest {
     private static final Equivocation LIE = new Equivocation(
-            new Vkey("v2.evidence.test", World.publicKey("v2")), "first\n\n— v2 a\n", "second\n\n— v2 b\n");
+            new VerificationKey("v2.evidence.test", World.publicKey("v2")), "first\n\n— v2 a\n", "second\n\n— v2 b\n");
 
     @Test
     void aLieOutlivesTheProcessAndTheFirstProofStays() {

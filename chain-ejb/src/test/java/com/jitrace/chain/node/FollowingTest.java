@@ -5,14 +5,14 @@ import static com.jitrace.chain.ledger.World.key;
 import static com.jitrace.chain.ledger.World.party;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.gateway.Outcome;
+import com.jitrace.chain.gateway.BatchOutcome;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.node.peer.PeerMessage;
 import com.jitrace.chain.node.peer.Peers;
-import com.jitrace.chain.node.propose.Ordering;
+import com.jitrace.chain.node.propose.BlockOrdering;
 import com.jitrace.chain.signing.BatchSigner;
 import com.jitrace.chain.signing.SignedBatch;
-import com.jitrace.chain.validator.Watermark;
+import com.jitrace.chain.validator.SigningWatermark;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +56,7 @@ class FollowingTest {
     }
 
     /** An ordering without members and without a leader. */
-    private static final class NoOrder implements Ordering {
+    private static final class NoOrder implements BlockOrdering {
         @Override
         public void start(Consumer consumer) {
             // delivers nothing
@@ -96,7 +96,7 @@ class FollowingTest {
     /** A slow disk: other events can happen while a block is written. */
     private final class SlowBlocks extends MemoryBlocks {
         @Override
-        public synchronized void append(long firstIndex, byte[] body, Watermark watermark) {
+        public synchronized void append(long firstIndex, byte[] body, SigningWatermark watermark) {
             super.append(firstIndex, body, watermark);
             whileWriting.run();
         }
@@ -116,7 +116,7 @@ class FollowingTest {
             for (String name : List.of("brand", "shop", "carrier")) {
                 SignedBatch batch = introduction(node, name);
                 node.submit(batch);
-                while (!(node.outcome(batch.batchId()) instanceof Outcome.Final)) {
+                while (!(node.outcome(batch.batchId()) instanceof BatchOutcome.Final)) {
                     node.awaitBlockAfter(node.head().height(), 50);
                 }
             }
@@ -124,10 +124,10 @@ class FollowingTest {
         return parts;
     }
 
-    private Node follower(Node.Parts of, Blocks blocks) {
+    private Node follower(Node.Parts of, BlockStore blocks) {
         return Node.assemble(new Node.Parts(
                 of.genesis(),
-                new Identity("w1", key("w1"), key("receipt")),
+                new NodeIdentity("w1", key("w1"), key("receipt")),
                 blocks,
                 new MemoryState(),
                 new NoOrder(),

@@ -1,16 +1,16 @@
 package com.jitrace.chain.node;
 
-import com.jitrace.chain.validator.Watermark;
+import com.jitrace.chain.validator.SigningWatermark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Blocks in memory. */
-public class MemoryBlocks implements Blocks {
+public class MemoryBlocks implements BlockStore {
     private final List<byte[]> bodies = new ArrayList<>();
     private final List<Long> firsts = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
-    private Watermark mark = Watermark.NONE;
+    private SigningWatermark mark = SigningWatermark.NONE;
 
     @Override
     public Optional<String> haltReason() {
@@ -28,7 +28,7 @@ public class MemoryBlocks implements Blocks {
     }
 
     @Override
-    public synchronized Watermark watermark() {
+    public synchronized SigningWatermark watermark() {
         return mark;
     }
 
@@ -38,14 +38,14 @@ public class MemoryBlocks implements Blocks {
     }
 
     @Override
-    public synchronized void append(long firstIndex, byte[] body, Watermark watermark) {
+    public synchronized void append(long firstIndex, byte[] body, SigningWatermark watermark) {
         mark = watermark;
         bodies.add(body);
         firsts.add(firstIndex);
     }
 
     @Override
-    public synchronized void watermark(Watermark watermark) {
+    public synchronized void watermark(SigningWatermark watermark) {
         mark = watermark;
     }
 

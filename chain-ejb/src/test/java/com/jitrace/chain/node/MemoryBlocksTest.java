@@ -1,8 +1,8 @@
 package com.jitrace.chain.node;
 
-class MemoryBlocksTest extends BlocksContract {
+class MemoryBlocksTest extends BlockStoreContract {
     @Override
-    protected Blocks open() {
+    protected BlockStore open() {
         return new MemoryBlocks();
     }
 

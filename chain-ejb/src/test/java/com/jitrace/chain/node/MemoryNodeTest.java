@@ -2,7 +2,7 @@ package com.jitrace.chain.node;
 
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.ValidatorSet;
-import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.GatewayContract;
 import com.jitrace.chain.ledger.World;
@@ -14,14 +14,14 @@ import java.util.Optional;
 class MemoryNodeTest extends GatewayContract {
     private Optional<Node> node = Optional.empty();
 
-    static Node.Parts parts(Blocks blocks, StateStore state) {
+    static Node.Parts parts(BlockStore blocks, StateStore state) {
         Genesis genesis = new Genesis(
                 0,
                 "memory.test/jitrace",
                 List.of(new Genesis.Operator("op1", World.publicKey("operator"))),
                 1,
-                new ValidatorSet(List.of(new Vkey("v1", World.publicKey("vote")))));
-        Identity identity = new Identity("v1", World.key("vote"), World.key("receipt"));
+                new ValidatorSet(List.of(new VerificationKey("v1", World.publicKey("vote")))));
+        NodeIdentity identity = new NodeIdentity("v1", World.key("vote"), World.key("receipt"));
         return new Node.Parts(genesis, identity, blocks, state, new DirectOrdering(), Clock.systemUTC());
     }
 

@@ -5,10 +5,10 @@ import static com.jitrace.chain.ledger.World.id;
 import static com.jitrace.chain.ledger.World.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.entry.Product;
+import com.jitrace.chain.entry.ProductStatement;
 import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.gateway.Submission;
-import com.jitrace.chain.node.propose.Pool;
+import com.jitrace.chain.gateway.BatchSubmissionResult;
+import com.jitrace.chain.node.propose.PendingBatchPool;
 import com.jitrace.chain.signing.BatchSigner;
 import com.jitrace.chain.signing.SignedBatch;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ class OfferLimitIT extends Cluster {
 
     private SignedBatch products(int number) {
         List<Statement> products = IntStream.range(0, PRODUCTS)
-                .<Statement>mapToObj(i -> new Product(
+                .<Statement>mapToObj(i -> new ProductStatement(
                         id("p " + number + " " + i), Optional.empty(), Optional.empty(), hash("p " + number + " " + i)))
                 .toList();
         return new BatchSigner(genesis.chainId(), id("brand"), id("brand key"), key("brand"))
@@ -45,16 +45,17 @@ class OfferLimitIT extends Cluster {
         turns(5);
         offered.clear();
         List<SignedBatch> sent = new ArrayList<>();
-        while (bytes(sent) <= Pool.AUTHOR_BYTES_MAX * 5 / 8) {
+        while (bytes(sent) <= PendingBatchPool.AUTHOR_BYTES_MAX * 5 / 8) {
             SignedBatch batch = products(sent.size());
-            assertThat(member("v2").node().submit(batch)).isInstanceOf(Submission.Accepted.class);
+            assertThat(member("v2").node().submit(batch)).isInstanceOf(BatchSubmissionResult.Accepted.class);
             sent.add(batch);
         }
         List<SignedBatch> first = offeredTo("v1");
         assertThat(first).isEqualTo(sent.subList(0, first.size()));
         assertThat(bytes(first))
-                .isLessThanOrEqualTo(Pool.AUTHOR_BYTES_MAX / 2)
-                .isGreaterThan(Pool.AUTHOR_BYTES_MAX / 2 - 2 * first.get(0).bytes());
+                .isLessThanOrEqualTo(PendingBatchPool.AUTHOR_BYTES_MAX / 2)
+                .isGreaterThan(
+                        PendingBatchPool.AUTHOR_BYTES_MAX / 2 - 2 * first.get(0).bytes());
         turns(4);
         List<SignedBatch> later = offeredTo("v1");
         assertThat(isFinal("v2", first.get(0))).isTrue();

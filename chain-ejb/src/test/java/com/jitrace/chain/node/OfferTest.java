@@ -2,11 +2,11 @@ package com.jitrace.chain.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.gateway.Submission;
+import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.ledger.Ledger;
-import com.jitrace.chain.node.propose.Outcomes;
-import com.jitrace.chain.node.propose.Pool;
-import com.jitrace.chain.signing.OpenedBatch;
+import com.jitrace.chain.node.propose.BatchOutcomeCache;
+import com.jitrace.chain.node.propose.PendingBatchPool;
+import com.jitrace.chain.signing.ParsedBatch;
 import com.jitrace.chain.signing.SignedBatch;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -64,12 +64,12 @@ class OfferTest extends Cluster {
         Member follower = member("v2");
         Node.Parts parts = new Node.Parts(
                 genesis, follower.node().identity(), follower.blocks, follower.state, follower, follower, follower);
-        Pool pool = new Pool();
-        BatchIntake intake = new BatchIntake(parts, new Ledger(OpenedBatch::signedBy), pool, new Outcomes());
+        PendingBatchPool pool = new PendingBatchPool();
+        BatchIntake intake = new BatchIntake(parts, new Ledger(ParsedBatch::signedBy), pool, new BatchOutcomeCache());
 
         for (long later : List.of(0L, 3_600_000L)) {
             now += later;
-            assertThat(intake.submit(batch)).isInstanceOf(Submission.Accepted.class);
+            assertThat(intake.submit(batch)).isInstanceOf(BatchSubmissionResult.Accepted.class);
             assertThat(intake.offered(batch)).isEmpty();
             assertThat(pool.waiting()).isEmpty();
         }
@@ -88,9 +88,10 @@ class OfferTest extends Cluster {
                 });
         Node.Parts parts = new Node.Parts(
                 genesis, follower.node().identity(), follower.blocks, overtaken, follower, follower, follower);
-        Pool pool = new Pool();
+        PendingBatchPool pool = new PendingBatchPool();
 
-        assertThat(new BatchIntake(parts, new Ledger(OpenedBatch::signedBy), pool, new Outcomes()).offered(batch))
+        assertThat(new BatchIntake(parts, new Ledger(ParsedBatch::signedBy), pool, new BatchOutcomeCache())
+                        .offered(batch))
                 .isEmpty();
 
         assertThat(isFinal("v2", batch)).isTrue();

@@ -6,14 +6,14 @@ import static com.jitrace.chain.ledger.World.party;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.block.BlockBuilder;
-import com.jitrace.chain.checkpoint.Vkey;
-import com.jitrace.chain.entry.Governed;
+import com.jitrace.chain.checkpoint.VerificationKey;
+import com.jitrace.chain.entry.GovernanceStatement;
 import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.entry.ValidatorChange;
-import com.jitrace.chain.gateway.Outcome;
+import com.jitrace.chain.entry.ValidatorChangeStatement;
+import com.jitrace.chain.gateway.BatchOutcome;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.Operators;
+import com.jitrace.chain.signing.OperatorSet;
 import com.jitrace.chain.signing.SignedBatch;
 import java.time.Clock;
 import java.util.List;
@@ -28,14 +28,14 @@ class OutsiderTest {
         SignedBatch batch = new BatchSigner(node.genesis().chainId(), id("brand"), id("brand key"), key("brand"))
                 .sign(id("nonce " + nonces++), System.currentTimeMillis() + 300_000, List.of(statement));
         node.submit(batch);
-        while (!(node.outcome(batch.batchId()) instanceof Outcome.Final)
+        while (!(node.outcome(batch.batchId()) instanceof BatchOutcome.Final)
                 && node.head().haltReason().isEmpty()) {
             node.awaitBlockAfter(node.head().height(), 50);
         }
     }
 
-    private static Statement approved(Node node, Governed statement) {
-        return Operators.sign(statement, node.genesis().chainId(), "op1", World.key("operator"));
+    private static Statement approved(Node node, GovernanceStatement statement) {
+        return OperatorSet.sign(statement, node.genesis().chainId(), "op1", World.key("operator"));
     }
 
     /** One vote is no quorum of two: the node halts, and final blocks stay. */
@@ -44,8 +44,10 @@ class OutsiderTest {
         MemoryBlocks blocks = new MemoryBlocks();
         try (Node node = Node.start(MemoryNodeTest.parts(blocks, new MemoryState()))) {
             finalBatch(node, approved(node, party("brand")));
-            String v2 = new Vkey("v2", World.publicKey("v2")).text();
-            finalBatch(node, approved(node, new ValidatorChange(List.of(), Optional.of(v2), Optional.empty(), 1)));
+            String v2 = new VerificationKey("v2", World.publicKey("v2")).text();
+            finalBatch(
+                    node,
+                    approved(node, new ValidatorChangeStatement(List.of(), Optional.of(v2), Optional.empty(), 1)));
             long h = node.head().height();
             finalBatch(node, approved(node, party("shop")));
             assertThat(node.head().height()).isEqualTo(h + 1);
@@ -61,10 +63,10 @@ class OutsiderTest {
         World world = new World();
         MemoryBlocks blocks = new MemoryBlocks();
         MemoryState state = new MemoryState();
-        Identity stranger = new Identity("v9", World.key("v9"), World.key("receipt"));
+        NodeIdentity stranger = new NodeIdentity("v9", World.key("v9"), World.key("receipt"));
         Node.Parts parts =
                 new Node.Parts(world.genesis, stranger, blocks, state, new DirectOrdering(), Clock.systemUTC());
-        Chain chain = new Chain(parts, world.ledger, id -> Optional.empty(), new Unwatched());
+        BlockPipeline chain = new BlockPipeline(parts, world.ledger, id -> Optional.empty(), new Unwatched());
         chain.recover();
         String set = world.genesis.validatorSet().hash().hex();
         new ProposalIntake(parts, chain, (term, fault) -> {

@@ -10,16 +10,16 @@ import static com.jitrace.chain.ledger.World.product;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.block.BlockBuilder;
-import com.jitrace.chain.block.Executed;
-import com.jitrace.chain.block.Tip;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Limits;
-import com.jitrace.chain.entry.Release;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.block.ChainTip;
+import com.jitrace.chain.block.ExecutedBlock;
+import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.ReleaseStatement;
+import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.ledger.Ledger;
-import com.jitrace.chain.ledger.Overlay;
+import com.jitrace.chain.ledger.StateOverlay;
 import com.jitrace.chain.ledger.World;
-import com.jitrace.chain.signing.OpenedBatch;
+import com.jitrace.chain.signing.ParsedBatch;
 import com.jitrace.chain.signing.SignedBatch;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -33,10 +33,10 @@ public abstract class PastsContract {
     private void block(StateStore store, SignedBatch... batches) {
         BlockBuilder draft = new BlockBuilder(world.ledger, store.tip().orElseThrow(), store.state(), world.time);
         for (SignedBatch batch : batches) {
-            OpenedBatch opened = ((OpenedBatch.Opened) OpenedBatch.open(batch, world.genesis.chainId())).batch();
+            ParsedBatch opened = ((ParsedBatch.Opened) ParsedBatch.open(batch, world.genesis.chainId())).batch();
             assertThat(draft.add(opened)).isInstanceOf(BlockBuilder.Added.class);
         }
-        Executed block =
+        ExecutedBlock block =
                 draft.close(0, "v1", world.genesis.validatorSet().hash().hex());
         store.commit(block);
         world.time++;
@@ -45,21 +45,22 @@ public abstract class PastsContract {
     @Test
     void whatABatchFoundIsKeptFor72HoursOfBlockTime() {
         StateStore store = store();
-        Overlay start = new Overlay(store.state());
+        StateOverlay start = new StateOverlay(store.state());
         Ledger.begin(start, world.genesis);
         start.seal();
-        store.begin(Tip.before(world.genesis), start);
+        store.begin(ChainTip.before(world.genesis), start);
         SignedBatch begun = world.batch(
                 "brand", approved(party("brand")), approved(licence(1000)), product(), issue(World.REF, 100));
-        SignedBatch released = world.batch("brand", new Release(items(0, 99), Optional.empty(), Details.none()));
+        SignedBatch released =
+                world.batch("brand", new ReleaseStatement(items(0, 99), Optional.empty(), EventDetails.none()));
         block(store, begun, world.batch("shop", approved(party("shop"))), released);
-        SignedBatch shipped = world.batch("brand", new Ship(items(0, 0), SHOP, Details.none()));
+        SignedBatch shipped = world.batch("brand", new ShipStatement(items(0, 0), SHOP, EventDetails.none()));
         block(store, shipped);
         long shippedAt = world.time - 1;
         assertThat(store.state().past(begun.batchId())).isEmpty();
         assertThat(store.state().past(shipped.batchId()).orElseThrow().whole("time"))
                 .isEqualTo(shippedAt);
-        world.time = shippedAt + Limits.CORRECTION_AGE_MILLIS_MAX;
+        world.time = shippedAt + ChainLimits.CORRECTION_AGE_MILLIS_MAX;
         block(store);
         assertThat(store.state().past(released.batchId())).isEmpty();
         assertThat(store.state().past(shipped.batchId())).isPresent();

@@ -5,27 +5,27 @@ import static com.jitrace.chain.ledger.World.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.block.BlockBuilder;
-import com.jitrace.chain.block.Executed;
-import com.jitrace.chain.block.Tip;
+import com.jitrace.chain.block.ChainTip;
+import com.jitrace.chain.block.ExecutedBlock;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.ValidatorSet;
-import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Release;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.ReleaseStatement;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.ledger.Ledger;
-import com.jitrace.chain.ledger.Overlay;
-import com.jitrace.chain.ledger.State;
+import com.jitrace.chain.ledger.LedgerState;
+import com.jitrace.chain.ledger.StateOverlay;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.LogTree;
-import com.jitrace.chain.merkle.StateTree;
-import com.jitrace.chain.merkle.Tiles;
+import com.jitrace.chain.merkle.MerkleLogTree;
+import com.jitrace.chain.merkle.MerkleTiles;
+import com.jitrace.chain.merkle.StateMerkleTree;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.OpenedBatch;
+import com.jitrace.chain.signing.ParsedBatch;
 import com.jitrace.chain.signing.SignedBatch;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,8 +43,8 @@ public abstract class StateStoreContract {
             "state.test/jitrace",
             List.of(new Genesis.Operator("op1", World.publicKey("operator"))),
             1,
-            new ValidatorSet(List.of(new Vkey("v1", World.publicKey("vote")))));
-    private final Ledger ledger = new Ledger(OpenedBatch::signedBy);
+            new ValidatorSet(List.of(new VerificationKey("v1", World.publicKey("vote")))));
+    private final Ledger ledger = new Ledger(ParsedBatch::signedBy);
     private final List<Hash> leaves = new ArrayList<>();
     private StateStore store = new MemoryState();
     private long time = World.START;
@@ -73,10 +73,10 @@ public abstract class StateStoreContract {
     }
 
     private void begin() {
-        Overlay overlay = new Overlay(store.state());
+        StateOverlay overlay = new StateOverlay(store.state());
         Ledger.begin(overlay, genesis);
         overlay.seal();
-        store.begin(Tip.before(genesis), overlay);
+        store.begin(ChainTip.before(genesis), overlay);
     }
 
     private SignedBatch batch(Statement... statements) {
@@ -84,19 +84,19 @@ public abstract class StateStoreContract {
                 .sign(id("nonce " + nonces++), time + TTL_MILLIS, List.of(statements));
     }
 
-    private Executed block(SignedBatch... batches) {
+    private ExecutedBlock block(SignedBatch... batches) {
         BlockBuilder draft = new BlockBuilder(ledger, store.tip().orElseThrow(), store.state(), time);
         for (SignedBatch batch : batches) {
-            OpenedBatch opened = ((OpenedBatch.Opened) OpenedBatch.open(batch, genesis.chainId())).batch();
+            ParsedBatch opened = ((ParsedBatch.Opened) ParsedBatch.open(batch, genesis.chainId())).batch();
             assertThat(draft.add(opened)).isInstanceOf(BlockBuilder.Added.class);
         }
         return draft.close(0, "v1", genesis.validatorSet().hash().hex());
     }
 
-    private Executed commit(SignedBatch... batches) {
-        Executed block = block(batches);
+    private ExecutedBlock commit(SignedBatch... batches) {
+        ExecutedBlock block = block(batches);
         store.commit(block);
-        block.leaves().forEach(leaf -> leaves.add(LogTree.leafHash(leaf)));
+        block.leaves().forEach(leaf -> leaves.add(MerkleLogTree.leafHash(leaf)));
         time++;
         return block;
     }
@@ -126,24 +126,25 @@ public abstract class StateStoreContract {
     void theGenesisIsThereBeforeTheFirstBlock() throws Exception {
         begin();
         reopen();
-        assertThat(store.tip()).contains(Tip.before(genesis));
+        assertThat(store.tip()).contains(ChainTip.before(genesis));
         assertThat(store.state().value("operators")).isPresent();
     }
 
     @Test
     void aBlockChangesEverythingAtOnceAndNothingBeforeItIsCommitted() throws Exception {
         begin();
-        Hash before = StateTree.root(store.state());
+        Hash before = StateMerkleTree.root(store.state());
         SignedBatch batch = introduction();
-        Executed block = block(batch);
-        assertThat(store.tip()).contains(Tip.before(genesis));
+        ExecutedBlock block = block(batch);
+        assertThat(store.tip()).contains(ChainTip.before(genesis));
         assertThat(store.state().value("party." + World.BRAND)).isEmpty();
-        assertThat(StateTree.root(store.state())).isEqualTo(before);
+        assertThat(StateMerkleTree.root(store.state())).isEqualTo(before);
         store.commit(block);
         reopen();
         assertThat(store.tip()).contains(block.tip());
         assertThat(store.state().value("party." + World.BRAND)).isPresent();
-        assertThat(StateTree.root(store.state()).hex()).isEqualTo(block.header().state());
+        assertThat(StateMerkleTree.root(store.state()).hex())
+                .isEqualTo(block.header().state());
         assertThat(store.batch(batch.batchId()))
                 .contains(new StateStore.BatchPlace(1, 0, block.header().time()));
     }
@@ -154,7 +155,7 @@ public abstract class StateStoreContract {
         commitFirstThings();
         SignedBatch one = issue("AAAAA");
         SignedBatch two = issue("BBBBB");
-        Executed block = commit(one, two);
+        ExecutedBlock block = commit(one, two);
         reopen();
         assertThat(store.batch(two.batchId()))
                 .contains(new StateStore.BatchPlace(
@@ -172,9 +173,9 @@ public abstract class StateStoreContract {
             }
         }
         long size = store.tip().orElseThrow().log().size();
-        assertThat(size).isGreaterThan(Tiles.WIDTH).isEqualTo(leaves.size());
-        assertThat(Tiles.root(store.tiles(), size)).isEqualTo(LogTree.rootOfHashes(leaves));
-        assertThat(Tiles.root(store.tiles(), 200)).isEqualTo(LogTree.rootOfHashes(leaves.subList(0, 200)));
+        assertThat(size).isGreaterThan(MerkleTiles.WIDTH).isEqualTo(leaves.size());
+        assertThat(MerkleTiles.root(store.tiles(), size)).isEqualTo(MerkleLogTree.rootOfHashes(leaves));
+        assertThat(MerkleTiles.root(store.tiles(), 200)).isEqualTo(MerkleLogTree.rootOfHashes(leaves.subList(0, 200)));
     }
 
     @Test
@@ -183,17 +184,18 @@ public abstract class StateStoreContract {
         commitFirstThings();
         commit(issue("AAAAA"));
         try (StateStore.Snapshot snapshot = store.snapshot()) {
-            State then = snapshot.state();
-            Hash root = StateTree.root(then);
+            LedgerState then = snapshot.state();
+            Hash root = StateMerkleTree.root(then);
             CanonicalJson licence = then.value("licence." + World.LICENCE).orElseThrow();
             commit(issue("BBBBB"));
-            commit(batch(new Release(Goods.items("AAAAA", Ranges.of(0, 9)), Optional.empty(), Details.none())));
-            assertThat(StateTree.root(then)).isEqualTo(root);
+            commit(batch(new ReleaseStatement(
+                    EventGoods.items("AAAAA", IndexRanges.of(0, 9)), Optional.empty(), EventDetails.none())));
+            assertThat(StateMerkleTree.root(then)).isEqualTo(root);
             assertThat(then.value("licence." + World.LICENCE)).contains(licence);
             assertThat(then.value("batch.BBBBB")).isEmpty();
             assertThat(then.item("AAAAA", 100, 0).text("s")).isEqualTo("issued");
             assertThat(store.state().item("AAAAA", 100, 0).text("s")).isEqualTo("released");
-            assertThat(StateTree.root(store.state())).isNotEqualTo(root);
+            assertThat(StateMerkleTree.root(store.state())).isNotEqualTo(root);
         }
     }
 
@@ -225,7 +227,7 @@ public abstract class StateStoreContract {
         assertThat(store.state().nonce(World.BRAND, id("nonce 0"))).isEmpty();
         assertThat(store.batch(batch.batchId())).isEmpty();
         begin();
-        assertThat(StateTree.root(store.state()).isZero()).isFalse();
+        assertThat(StateMerkleTree.root(store.state()).isZero()).isFalse();
         commit(batch);
         assertThat(store.batch(batch.batchId())).isPresent();
     }

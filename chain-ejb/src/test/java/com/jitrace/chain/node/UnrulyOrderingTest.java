@@ -8,7 +8,7 @@ import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.GatewayContract;
 import com.jitrace.chain.ledger.World;
-import com.jitrace.chain.node.propose.Ordering;
+import com.jitrace.chain.node.propose.BlockOrdering;
 import com.jitrace.chain.signing.SecretKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ class UnrulyOrderingTest extends GatewayContract {
     private final MemoryBlocks blocks = new MemoryBlocks();
     private Optional<Node> node = Optional.empty();
 
-    private static final class Unruly implements Ordering {
+    private static final class Unruly implements BlockOrdering {
         private final DirectOrdering direct = new DirectOrdering();
         private final List<byte[]> delivered = new ArrayList<>();
         private int proposals;

@@ -1,17 +1,17 @@
 package com.jitrace.chain.node;
 
-import com.jitrace.chain.block.Executed;
+import com.jitrace.chain.block.ExecutedBlock;
 import com.jitrace.chain.validator.Equivocation;
 
 /** Ignores all events; fails on an equivocation. */
-final class Unwatched implements Chain.Watcher {
+final class Unwatched implements BlockPipeline.Watcher {
     @Override
     public void moved() {
         // ignored
     }
 
     @Override
-    public void certified(Executed block) {
+    public void certified(ExecutedBlock block) {
         // ignored
     }
 

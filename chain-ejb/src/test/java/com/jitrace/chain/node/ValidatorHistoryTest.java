@@ -4,24 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.block.BlockBody;
 import com.jitrace.chain.block.BlockBuilder;
-import com.jitrace.chain.block.Executed;
-import com.jitrace.chain.block.Tip;
-import com.jitrace.chain.checkpoint.Certificate;
+import com.jitrace.chain.block.ChainTip;
+import com.jitrace.chain.block.ExecutedBlock;
+import com.jitrace.chain.checkpoint.CheckpointCertificate;
 import com.jitrace.chain.checkpoint.CheckpointText;
-import com.jitrace.chain.checkpoint.SignatureLine;
+import com.jitrace.chain.checkpoint.NoteSignatureLine;
 import com.jitrace.chain.checkpoint.ValidatorSet;
-import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.entry.BlockHeader;
-import com.jitrace.chain.entry.ValidatorChange;
-import com.jitrace.chain.epoch.CertifiedChange;
+import com.jitrace.chain.entry.ValidatorChangeStatement;
+import com.jitrace.chain.epoch.CertifiedValidatorChange;
 import com.jitrace.chain.epoch.EpochDocument;
-import com.jitrace.chain.epoch.Succession;
+import com.jitrace.chain.epoch.ValidatorSuccession;
 import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.ledger.Ledger;
-import com.jitrace.chain.ledger.Overlay;
+import com.jitrace.chain.ledger.StateOverlay;
 import com.jitrace.chain.ledger.World;
-import com.jitrace.chain.merkle.Tiles;
-import com.jitrace.chain.signing.OpenedBatch;
+import com.jitrace.chain.merkle.MerkleTiles;
+import com.jitrace.chain.signing.ParsedBatch;
 import com.jitrace.chain.signing.SignedBatch;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,12 +35,12 @@ class ValidatorHistoryTest {
     private final MemoryState state = new MemoryState();
     private final List<CertifiedBlock> blocks = new ArrayList<>();
     private final ValidatorHistory history = new ValidatorHistory(height -> blocks.get((int) height - 1), state::tiles);
-    private Tip tip = Tip.before(world.genesis);
-    private List<CertifiedChange> changes = List.of();
+    private ChainTip tip = ChainTip.before(world.genesis);
+    private List<CertifiedValidatorChange> changes = List.of();
 
     @BeforeEach
     void twoComeAndTheFirstGoes() {
-        Overlay start = new Overlay(state.state());
+        StateOverlay start = new StateOverlay(state.state());
         Ledger.begin(start, world.genesis);
         start.seal();
         state.begin(tip, start);
@@ -65,28 +65,33 @@ class ValidatorHistoryTest {
 
     @Test
     void aChangeNeedsTheQuorumOfTheSetBeforeIt() {
-        CertifiedChange second = changes.get(1);
-        Certificate both = Certificate.parse(second.checkpoint()).orElseThrow();
-        String one = new Certificate(both.checkpoint(), both.lines().subList(0, 1)).note();
-        assertThat(sets(List.of(), List.of(changes.get(0), new CertifiedChange(second.entry(), second.block(), one))))
+        CertifiedValidatorChange second = changes.get(1);
+        CheckpointCertificate both =
+                CheckpointCertificate.parse(second.checkpoint()).orElseThrow();
+        String one = new CheckpointCertificate(both.checkpoint(), both.lines().subList(0, 1)).note();
+        assertThat(sets(
+                        List.of(),
+                        List.of(changes.get(0), new CertifiedValidatorChange(second.entry(), second.block(), one))))
                 .hasSize(2);
     }
 
     @Test
     void anEntryMustStandInTheVeryBlock() {
-        CertifiedChange first = changes.get(0);
-        CertifiedChange second = changes.get(1);
-        CertifiedChange.Included invented = new CertifiedChange.Included(
+        CertifiedValidatorChange first = changes.get(0);
+        CertifiedValidatorChange second = changes.get(1);
+        CertifiedValidatorChange.Included invented = new CertifiedValidatorChange.Included(
                 second.entry().index(),
                 changes.get(2).entry().leaf(),
                 second.entry().path());
-        CertifiedChange.Included earlier = new CertifiedChange.Included(
+        CertifiedValidatorChange.Included earlier = new CertifiedValidatorChange.Included(
                 first.entry().index(),
                 first.entry().leaf(),
-                Tiles.inclusion(
+                MerkleTiles.inclusion(
                         state.tiles(), first.entry().index(), second.block().index() + 1));
-        for (CertifiedChange.Included entry : List.of(invented, earlier)) {
-            assertThat(sets(List.of(), List.of(first, new CertifiedChange(entry, second.block(), second.checkpoint()))))
+        for (CertifiedValidatorChange.Included entry : List.of(invented, earlier)) {
+            assertThat(sets(
+                            List.of(),
+                            List.of(first, new CertifiedValidatorChange(entry, second.block(), second.checkpoint()))))
                     .hasSize(2);
         }
     }
@@ -109,23 +114,28 @@ class ValidatorHistoryTest {
                 chain, 1, 1, chain, new ValidatorSet(List.of(vkey("v9"))), List.of(), Optional.empty(), List.of());
     }
 
-    private List<String> sets(List<EpochDocument> epochs, List<CertifiedChange> steps) {
-        return Succession.parse(new Succession(epochs, steps).canonical()).sets(world.genesis).stream()
-                .map(set -> set.validators().stream().map(Vkey::name).toList().toString())
+    private List<String> sets(List<EpochDocument> epochs, List<CertifiedValidatorChange> steps) {
+        return ValidatorSuccession.parse(new ValidatorSuccession(epochs, steps).canonical())
+                .sets(world.genesis)
+                .stream()
+                .map(set -> set.validators().stream()
+                        .map(VerificationKey::name)
+                        .toList()
+                        .toString())
                 .toList();
     }
 
-    private List<CertifiedChange> found() {
+    private List<CertifiedValidatorChange> found() {
         return history.upTo(BlockHeader.parse(blocks.getLast().leaves().getLast()));
     }
 
-    private static Vkey vkey(String name) {
-        return new Vkey(name, World.publicKey(name));
+    private static VerificationKey vkey(String name) {
+        return new VerificationKey(name, World.publicKey(name));
     }
 
     /** The change, and the blocks until it counts. */
     private void change(Optional<String> add, Optional<String> remove, long seq) {
-        block(world.batch("brand", World.approved(new ValidatorChange(List.of(), add, remove, seq))));
+        block(world.batch("brand", World.approved(new ValidatorChangeStatement(List.of(), add, remove, seq))));
         block();
         block();
     }
@@ -134,21 +144,22 @@ class ValidatorHistoryTest {
         ValidatorSet set = Ledger.inForce(state.state(), tip.height() + 1).set();
         BlockBuilder builder = new BlockBuilder(world.ledger, tip, state.state(), world.time++);
         for (SignedBatch batch : batches) {
-            builder.add(((OpenedBatch.Opened) OpenedBatch.open(batch, world.genesis.chainId())).batch());
+            builder.add(((ParsedBatch.Opened) ParsedBatch.open(batch, world.genesis.chainId())).batch());
         }
-        Executed block =
+        ExecutedBlock block =
                 builder.close(0, set.validators().getFirst().name(), set.hash().hex());
         CheckpointText text = block.tip().checkpoint(world.genesis.origin());
-        List<SignatureLine> lines = set.validators().stream()
-                .map(Vkey::name)
-                .map(name -> SignatureLine.sign(text.text(), name, World.key(name.equals("v1") ? "validator" : name)))
+        List<NoteSignatureLine> lines = set.validators().stream()
+                .map(VerificationKey::name)
+                .map(name ->
+                        NoteSignatureLine.sign(text.text(), name, World.key(name.equals("v1") ? "validator" : name)))
                 .toList();
         blocks.add(new CertifiedBlock(
                 block.tip().height(),
                 block.tip().time(),
                 tip.log().size(),
                 BlockBody.decode(block.body()),
-                new Certificate(text, lines).note()));
+                new CheckpointCertificate(text, lines).note()));
         state.commit(block);
         tip = block.tip();
     }

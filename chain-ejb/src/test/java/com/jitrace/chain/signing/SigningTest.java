@@ -2,10 +2,10 @@ package com.jitrace.chain.signing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.entry.KeyVeto;
-import com.jitrace.chain.entry.NewKey;
-import com.jitrace.chain.entry.Party;
-import com.jitrace.chain.entry.Reason;
+import com.jitrace.chain.entry.KeyVetoStatement;
+import com.jitrace.chain.entry.NewKeyStatement;
+import com.jitrace.chain.entry.NewPartyStatement;
+import com.jitrace.chain.entry.RefusalReason;
 import java.math.BigInteger;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -29,8 +29,8 @@ class SigningTest {
         return SecretKey.ofSeed(seed);
     }
 
-    private static Reason refusal(SignedBatch batch, String chain) {
-        return ((OpenedBatch.Closed) OpenedBatch.open(batch, chain)).refusal().reason();
+    private static RefusalReason refusal(SignedBatch batch, String chain) {
+        return ((ParsedBatch.Closed) ParsedBatch.open(batch, chain)).refusal().reason();
     }
 
     /** Keys of small order, in non-canonical form, or not on the curve. */
@@ -95,8 +95,8 @@ class SigningTest {
 
     @Test
     void aSignedBatchOpensAndVerifies() {
-        SignedBatch batch = SIGNER.sign(ID, 5, List.of(new KeyVeto(ID), new KeyVeto(ID)));
-        OpenedBatch opened = ((OpenedBatch.Opened) OpenedBatch.open(batch, CHAIN)).batch();
+        SignedBatch batch = SIGNER.sign(ID, 5, List.of(new KeyVetoStatement(ID), new KeyVetoStatement(ID)));
+        ParsedBatch opened = ((ParsedBatch.Opened) ParsedBatch.open(batch, CHAIN)).batch();
         assertThat(opened.signedBy(KEY.publicKey())).isTrue();
         assertThat(opened.signedBy(key(8).publicKey())).isFalse();
         assertThat(opened.batchId()).isEqualTo(batch.batchId());
@@ -105,53 +105,55 @@ class SigningTest {
 
     @Test
     void aBatchOfAnotherChainCountOrderOrEntryIsBad() {
-        SignedBatch batch = SIGNER.sign(ID, 5, List.of(new KeyVeto(ID), new KeyVeto(ID)));
+        SignedBatch batch = SIGNER.sign(ID, 5, List.of(new KeyVetoStatement(ID), new KeyVetoStatement(ID)));
         byte[] first = batch.entries().get(0);
         byte[] second = batch.entries().get(1);
-        assertThat(refusal(batch, "0".repeat(64))).isEqualTo(Reason.BAD_BATCH);
+        assertThat(refusal(batch, "0".repeat(64))).isEqualTo(RefusalReason.BAD_BATCH);
         assertThat(refusal(new SignedBatch(batch.leaf(), List.of(first)), CHAIN))
-                .isEqualTo(Reason.BAD_BATCH);
+                .isEqualTo(RefusalReason.BAD_BATCH);
         assertThat(refusal(new SignedBatch(batch.leaf(), List.of(second, first)), CHAIN))
-                .isEqualTo(Reason.BAD_BATCH);
-        SignedBatch other = SIGNER.sign(ID, 5, List.of(new KeyVeto("f".repeat(32)), new KeyVeto(ID)));
+                .isEqualTo(RefusalReason.BAD_BATCH);
+        SignedBatch other = SIGNER.sign(ID, 5, List.of(new KeyVetoStatement("f".repeat(32)), new KeyVetoStatement(ID)));
         assertThat(refusal(new SignedBatch(batch.leaf(), other.entries()), CHAIN))
-                .isEqualTo(Reason.BAD_BATCH);
+                .isEqualTo(RefusalReason.BAD_BATCH);
     }
 
     @Test
     void aBatchThatIsNotCanonicalOrTooLargeIsRefused() {
-        SignedBatch batch = SIGNER.sign(ID, 5, List.of(new KeyVeto(ID)));
+        SignedBatch batch = SIGNER.sign(ID, 5, List.of(new KeyVetoStatement(ID)));
         assertThat(refusal(new SignedBatch(new byte[] {'{', '}'}, batch.entries()), CHAIN))
-                .isEqualTo(Reason.NON_CANONICAL);
+                .isEqualTo(RefusalReason.NON_CANONICAL);
         assertThat(refusal(new SignedBatch(batch.leaf(), List.of(new byte[32_769])), CHAIN))
-                .isEqualTo(Reason.LIMIT);
+                .isEqualTo(RefusalReason.LIMIT);
         assertThat(refusal(
                         new SignedBatch(
                                 batch.leaf(),
                                 java.util.Collections.nCopies(
                                         1001, batch.entries().get(0))),
                         CHAIN))
-                .isEqualTo(Reason.LIMIT);
+                .isEqualTo(RefusalReason.LIMIT);
     }
 
     @Test
     void operatorsApproveOnlyTogether() {
-        Operators operators = new Operators(
+        OperatorSet operators = new OperatorSet(
                 Map.of("op1", key(1).publicKey(), "op2", key(2).publicKey(), "op3", key(3).publicKey()), 2);
-        NewKey bare = new NewKey(List.of(), ID, ID, KEY.publicKey().base64());
-        var one = Operators.sign(bare, CHAIN, "op1", key(1));
-        var two = Operators.sign(one, CHAIN, "op2", key(2));
+        NewKeyStatement bare =
+                new NewKeyStatement(List.of(), ID, ID, KEY.publicKey().base64());
+        var one = OperatorSet.sign(bare, CHAIN, "op1", key(1));
+        var two = OperatorSet.sign(one, CHAIN, "op2", key(2));
         assertThat(operators.approve(bare, CHAIN)).isFalse();
         assertThat(operators.approve(one, CHAIN)).isFalse();
-        assertThat(operators.approve(Operators.sign(one, CHAIN, "op1", key(1)), CHAIN))
+        assertThat(operators.approve(OperatorSet.sign(one, CHAIN, "op1", key(1)), CHAIN))
                 .isFalse();
         assertThat(operators.approve(two, CHAIN)).isTrue();
         assertThat(operators.approve(two, "b".repeat(64))).isFalse();
-        assertThat(operators.approve(Operators.sign(one, CHAIN, "op2", key(3)), CHAIN))
+        assertThat(operators.approve(OperatorSet.sign(one, CHAIN, "op2", key(3)), CHAIN))
                 .isFalse();
-        assertThat(operators.approve(Operators.sign(two, CHAIN, "stranger", key(4)), CHAIN))
+        assertThat(operators.approve(OperatorSet.sign(two, CHAIN, "stranger", key(4)), CHAIN))
                 .isFalse();
-        Party other = Party.brand(ID, "Other", List.of(), ID, KEY.publicKey().base64());
+        NewPartyStatement other = NewPartyStatement.brand(
+                ID, "Other", List.of(), ID, KEY.publicKey().base64());
         assertThat(operators.approve(other.withApprovals(two.approvals()), CHAIN))
                 .isFalse();
     }

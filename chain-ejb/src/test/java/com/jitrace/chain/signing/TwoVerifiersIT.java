@@ -119,7 +119,7 @@ class TwoVerifiersIT {
     @EnabledOnOs(value = OS.LINUX, architectures = "amd64", disabledReason = "the provider has no build here")
     void bothAcceptWhatWasSignedAndNothingElse() throws NoSuchAlgorithmException {
         assertThat(SMALL.getLast()).isEqualTo(new Curve.Point(BigInteger.ZERO, BigInteger.ONE));
-        NativeVerifier provider = NativeVerifier.load().orElseThrow();
+        NativeSignatureVerifier provider = NativeSignatureVerifier.load().orElseThrow();
         Holder[] holders = new Holder[KEYS];
         for (int i = 0; i < KEYS; i++) {
             holders[i] = Holder.of(bytes(32));
@@ -133,7 +133,7 @@ class TwoVerifiersIT {
             boolean valid = kind == Kind.AS_SIGNED || kind == Kind.SIGNED_BY_HAND;
             assertThat(List.of(
                             key.verifiesInJava(message, signature),
-                            provider.verifies(new NativeVerifier.Key(key.raw()), message, signature)))
+                            provider.verifies(new NativeSignatureVerifier.Key(key.raw()), message, signature)))
                     .as("case %d, %s: Java, native", i, kind)
                     .containsExactly(valid, valid);
         }
@@ -165,7 +165,7 @@ class TwoVerifiersIT {
             for (int i = 0; i < 1_000; i++) {
                 verified += key.publicKey().verifies(new byte[1], signature) ? 1 : 0;
             }
-            System.out.println("loaded " + NativeVerifier.load().isPresent() + ", verified " + verified);
+            System.out.println("loaded " + NativeSignatureVerifier.load().isPresent() + ", verified " + verified);
         }
     }
 }

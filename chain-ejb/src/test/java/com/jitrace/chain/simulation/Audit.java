@@ -2,26 +2,26 @@ package com.jitrace.chain.simulation;
 
 import com.jitrace.chain.block.BlockBody;
 import com.jitrace.chain.block.BlockValidation;
-import com.jitrace.chain.block.Executed;
-import com.jitrace.chain.block.Tip;
-import com.jitrace.chain.checkpoint.Certificate;
+import com.jitrace.chain.block.ChainTip;
+import com.jitrace.chain.block.ExecutedBlock;
+import com.jitrace.chain.checkpoint.CheckpointCertificate;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.entry.BatchHeader;
 import com.jitrace.chain.entry.BlockHeader;
-import com.jitrace.chain.entry.Issue;
-import com.jitrace.chain.entry.Licence;
-import com.jitrace.chain.entry.Limits;
+import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.entry.IssueCodesStatement;
+import com.jitrace.chain.entry.LicenceStatement;
 import com.jitrace.chain.entry.Statement;
+import com.jitrace.chain.gateway.BatchOutcome;
 import com.jitrace.chain.gateway.CertifiedBlock;
-import com.jitrace.chain.gateway.Outcome;
 import com.jitrace.chain.ledger.Ledger;
-import com.jitrace.chain.ledger.Overlay;
-import com.jitrace.chain.ledger.State;
+import com.jitrace.chain.ledger.LedgerState;
+import com.jitrace.chain.ledger.StateOverlay;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.LogTree;
-import com.jitrace.chain.merkle.StateTree;
-import com.jitrace.chain.node.Blocks;
+import com.jitrace.chain.merkle.MerkleLogTree;
+import com.jitrace.chain.merkle.StateMerkleTree;
+import com.jitrace.chain.node.BlockStore;
 import com.jitrace.chain.node.MemoryState;
 import com.jitrace.chain.signing.SignedBatch;
 import java.io.IOException;
@@ -49,18 +49,18 @@ final class Audit {
     private final Map<String, Long> nonces = new HashMap<>();
     private final Map<String, Long> granted = new HashMap<>();
     private final Map<String, Long> issued = new HashMap<>();
-    private Tip tip;
+    private ChainTip tip;
 
     Audit(Genesis genesis, Clients clients) {
         this.genesis = genesis;
         this.set = genesis.validatorSet();
         this.clients = clients;
         this.succession = new BlockValidation(new Ledger((batch, key) -> true), genesis.chainId());
-        this.tip = Tip.before(genesis);
+        this.tip = ChainTip.before(genesis);
     }
 
-    void check(Blocks blocks, State nodes) throws IOException {
-        Overlay start = new Overlay(replay.state());
+    void check(BlockStore blocks, LedgerState nodes) throws IOException {
+        StateOverlay start = new StateOverlay(replay.state());
         Ledger.begin(start, genesis);
         start.seal();
         replay.begin(tip, start);
@@ -68,15 +68,15 @@ final class Audit {
             block(height, blocks.body(height), blocks.certificate(height));
         }
         BrokenPromise.unless(
-                StateTree.root(nodes).equals(StateTree.root(replay.state())),
+                StateMerkleTree.root(nodes).equals(StateMerkleTree.root(replay.state())),
                 Promise.C8,
                 "the node's state is not what a replay gives at height " + tip.height());
-        for (Map.Entry<String, Outcome.Final> told : clients.finals().entrySet()) {
+        for (Map.Entry<String, BatchOutcome.Final> told : clients.finals().entrySet()) {
             acknowledged(told.getKey(), told.getValue());
         }
     }
 
-    private void acknowledged(String batchId, Outcome.Final place) {
+    private void acknowledged(String batchId, BatchOutcome.Final place) {
         byte[] leaf = clients.sent().get(batchId).batch().leaf();
         int at = (int) place.firstIndex();
         BrokenPromise.unless(
@@ -100,24 +100,24 @@ final class Audit {
         CertifiedBlock read = new CertifiedBlock(height, header.time(), leaves.size(), block, note);
         batches(at, header.time(), read);
         leaves.addAll(block);
-        block.forEach(leaf -> hashes.add(LogTree.leafHash(leaf)));
+        block.forEach(leaf -> hashes.add(MerkleLogTree.leafHash(leaf)));
         certificate(at, note);
         BlockValidation.Result result = succession.judge(tip, replay.state(), body);
         if (result instanceof BlockValidation.Invalid invalid) {
             boolean root = invalid.why().startsWith("its leaf says");
             throw new BrokenPromise(root ? Promise.C8 : Promise.C2, at + invalid.why());
         }
-        Executed executed = ((BlockValidation.Valid) result).block();
+        ExecutedBlock executed = ((BlockValidation.Valid) result).block();
         replay.commit(executed);
         tip = executed.tip();
     }
 
     private void certificate(String at, String note) {
-        Certificate certificate = Certificate.parse(note)
+        CheckpointCertificate certificate = CheckpointCertificate.parse(note)
                 .orElseThrow(() -> new BrokenPromise(Promise.C3, at + "no certificate: " + note));
         BrokenPromise.unless(
                 certificate.checkpoint().size() == hashes.size()
-                        && certificate.checkpoint().root().equals(LogTree.rootOfHashes(hashes)),
+                        && certificate.checkpoint().root().equals(MerkleLogTree.rootOfHashes(hashes)),
                 Promise.C3,
                 at + "the certificate's root is not that of the leaves");
         BrokenPromise.unless(certificate.certifiedBy(set), Promise.C3, at + "no quorum");
@@ -132,7 +132,7 @@ final class Audit {
                     new SignedBatch(content.get(leaf), content.subList(leaf + 1, leaf + 1 + header.count()));
             BrokenPromise.unless(batchIds.add(batch.batchId()), Promise.C5, at + batch.batchId() + " has two places");
             BrokenPromise.unless(
-                    time <= header.notAfter() && header.notAfter() <= time + Limits.BATCH_TTL_MILLIS_MAX,
+                    time <= header.notAfter() && header.notAfter() <= time + ChainLimits.BATCH_TTL_MILLIS_MAX,
                     Promise.C2,
                     at + batch.batchId() + " is out of time");
             Long before = nonces.put(header.author() + header.nonce(), header.notAfter());
@@ -148,9 +148,9 @@ final class Audit {
     }
 
     private void codes(String at, Statement statement) {
-        if (statement instanceof Licence licence) {
+        if (statement instanceof LicenceStatement licence) {
             granted.put(licence.licence(), licence.granted());
-        } else if (statement instanceof Issue issue) {
+        } else if (statement instanceof IssueCodesStatement issue) {
             long sum = issued.merge(issue.licence(), (long) issue.count(), Long::sum);
             BrokenPromise.unless(
                     sum <= granted.getOrDefault(issue.licence(), 0L),

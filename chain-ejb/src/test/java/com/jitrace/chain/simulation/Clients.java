@@ -1,16 +1,16 @@
 package com.jitrace.chain.simulation;
 
 import com.jitrace.chain.checkpoint.Genesis;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Release;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.ReleaseStatement;
 import com.jitrace.chain.entry.Statement;
+import com.jitrace.chain.gateway.BatchOutcome;
+import com.jitrace.chain.gateway.BatchReceipt;
+import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.Outcome;
-import com.jitrace.chain.gateway.Receipt;
-import com.jitrace.chain.gateway.Submission;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.OpenedBatch;
+import com.jitrace.chain.signing.ParsedBatch;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
 import java.util.ArrayList;
@@ -43,9 +43,9 @@ final class Clients {
     private final String chainId;
     private final SimulatedClock clock;
     private final Map<String, Sent> sent = new LinkedHashMap<>();
-    private final List<OpenedBatch> opened = new ArrayList<>();
-    private final Map<String, Outcome.Final> finals = new LinkedHashMap<>();
-    private final Map<String, Receipt> receipts = new HashMap<>();
+    private final List<ParsedBatch> opened = new ArrayList<>();
+    private final Map<String, BatchOutcome.Final> finals = new LinkedHashMap<>();
+    private final Map<String, BatchReceipt> receipts = new HashMap<>();
     private final Set<String> taken = new HashSet<>();
     private int nonces;
 
@@ -72,11 +72,11 @@ final class Clients {
         return sent;
     }
 
-    Map<String, Outcome.Final> finals() {
+    Map<String, BatchOutcome.Final> finals() {
         return finals;
     }
 
-    List<OpenedBatch> opened() {
+    List<ParsedBatch> opened() {
         return opened;
     }
 
@@ -132,7 +132,8 @@ final class Clients {
 
     private Statement release() {
         int first = chance.nextInt(4);
-        return new Release(World.items(first, first + chance.nextInt(2)), Optional.empty(), Details.none());
+        return new ReleaseStatement(
+                World.items(first, first + chance.nextInt(2)), Optional.empty(), EventDetails.none());
     }
 
     private SignedBatch signed(String author, Statement... statements) {
@@ -175,8 +176,9 @@ final class Clients {
         byte[] entry = whole.entries().get(0).clone();
         entry[chance.nextInt(entry.length)] ^= (byte) (1 << chance.nextInt(8));
         SignedBatch bent = new SignedBatch(whole.leaf(), List.of(entry));
-        Submission answer = gateway.submit(bent);
-        BrokenPromise.unless(!(answer instanceof Submission.Accepted), Promise.C2, "a bent batch was accepted");
+        BatchSubmissionResult answer = gateway.submit(bent);
+        BrokenPromise.unless(
+                !(answer instanceof BatchSubmissionResult.Accepted), Promise.C2, "a bent batch was accepted");
     }
 
     private void retry(ChainGateway gateway) {
@@ -190,7 +192,7 @@ final class Clients {
     /** Sends every accepted batch again that is neither final nor refused. */
     void retryAll(ChainGateway gateway) {
         for (Map.Entry<String, Sent> one : sent.entrySet()) {
-            if (taken.contains(one.getKey()) && gateway.outcome(one.getKey()) instanceof Outcome.Unknown) {
+            if (taken.contains(one.getKey()) && gateway.outcome(one.getKey()) instanceof BatchOutcome.Unknown) {
                 submit(gateway, one.getValue().batch(), one.getValue().never());
             }
         }
@@ -210,20 +212,20 @@ final class Clients {
     void submit(ChainGateway gateway, SignedBatch batch, boolean never) {
         String id = batch.batchId();
         if (sent.putIfAbsent(id, new Sent(batch, never)) == null
-                && OpenedBatch.open(batch, chainId) instanceof OpenedBatch.Opened open) {
+                && ParsedBatch.open(batch, chainId) instanceof ParsedBatch.Opened open) {
             opened.add(open.batch());
         }
-        Submission answer = gateway.submit(batch);
-        if (answer instanceof Submission.Accepted accepted) {
+        BatchSubmissionResult answer = gateway.submit(batch);
+        if (answer instanceof BatchSubmissionResult.Accepted accepted) {
             taken.add(id);
-            Receipt before = receipts.putIfAbsent(id, accepted.receipt());
+            BatchReceipt before = receipts.putIfAbsent(id, accepted.receipt());
             BrokenPromise.unless(
                     before == null || before.equals(accepted.receipt()),
                     Promise.C5,
                     "a retry of " + id + " got another receipt");
-        } else if (answer instanceof Submission.Refused) {
+        } else if (answer instanceof BatchSubmissionResult.Refused) {
             BrokenPromise.unless(!finals.containsKey(id), Promise.C5, id + " is final and a retry was refused");
-        } else if (answer instanceof Submission.Busy busy) {
+        } else if (answer instanceof BatchSubmissionResult.Busy busy) {
             BrokenPromise.unless(
                     gateway.head().haltReason().isPresent(), Promise.C9, "busy without halt or load: " + busy.why());
         }
@@ -232,9 +234,9 @@ final class Clients {
     /** Asks for the outcome of every batch, and compares it with earlier answers. */
     void look(ChainGateway gateway) {
         for (Map.Entry<String, Sent> one : sent.entrySet()) {
-            Outcome outcome = gateway.outcome(one.getKey());
-            Optional<Outcome.Final> before = Optional.ofNullable(finals.get(one.getKey()));
-            if (outcome instanceof Outcome.Final now) {
+            BatchOutcome outcome = gateway.outcome(one.getKey());
+            Optional<BatchOutcome.Final> before = Optional.ofNullable(finals.get(one.getKey()));
+            if (outcome instanceof BatchOutcome.Final now) {
                 BrokenPromise.unless(
                         !one.getValue().never(), Promise.C2, one.getKey() + " became final against every rule");
                 BrokenPromise.unless(

@@ -1,8 +1,8 @@
 package com.jitrace.chain.simulation;
 
 import com.jitrace.chain.entry.Statement;
+import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.Submission;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.signing.BatchSigner;
 import com.jitrace.chain.signing.SignedBatch;
@@ -27,7 +27,7 @@ final class Flood {
         long taken = 0;
         for (int i = 0; i < BATCHES; i++) {
             SignedBatch batch = signer.sign(World.id("flood " + i), World.START + 60_000, statements);
-            if (gateway.submit(batch) instanceof Submission.Accepted) {
+            if (gateway.submit(batch) instanceof BatchSubmissionResult.Accepted) {
                 taken += batch.bytes();
             }
         }

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.adapter.segment.SimulatedDisk;
 import com.jitrace.chain.adapter.segment.SimulatedDisk.Fault;
+import com.jitrace.chain.gateway.BatchOutcome;
+import com.jitrace.chain.gateway.BatchReceipt;
+import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.Outcome;
-import com.jitrace.chain.gateway.Receipt;
-import com.jitrace.chain.gateway.Submission;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.node.DirectOrdering;
-import com.jitrace.chain.node.Identity;
 import com.jitrace.chain.node.MemoryState;
 import com.jitrace.chain.node.Node;
+import com.jitrace.chain.node.NodeIdentity;
 import com.jitrace.chain.node.SteppedNode;
 import com.jitrace.chain.signing.BatchSigner;
 import com.jitrace.chain.signing.SignedBatch;
@@ -32,7 +32,7 @@ class FoundBySimulationTest {
     private SteppedNode start() {
         return SteppedNode.start(new Node.Parts(
                 Run.GENESIS,
-                new Identity("v1", World.key("vote"), World.key("receipt")),
+                new NodeIdentity("v1", World.key("vote"), World.key("receipt")),
                 disk.blocks(Run.GENESIS.chainId()),
                 state,
                 new DirectOrdering(),
@@ -47,8 +47,8 @@ class FoundBySimulationTest {
                         List.of(World.approved(World.party(name), Run.GENESIS.chainId())));
     }
 
-    private static Receipt receipt(ChainGateway gateway, SignedBatch batch) {
-        return ((Submission.Accepted) gateway.submit(batch)).receipt();
+    private static BatchReceipt receipt(ChainGateway gateway, SignedBatch batch) {
+        return ((BatchSubmissionResult.Accepted) gateway.submit(batch)).receipt();
     }
 
     /** Repeating a submission after a restart must not create a new receipt every time. */
@@ -58,10 +58,10 @@ class FoundBySimulationTest {
         SteppedNode node = start();
         receipt(node.gateway(), batch);
         node.step();
-        assertThat(node.gateway().outcome(batch.batchId())).isInstanceOf(Outcome.Final.class);
+        assertThat(node.gateway().outcome(batch.batchId())).isInstanceOf(BatchOutcome.Final.class);
         node.close();
         SteppedNode again = start();
-        Receipt receipt = receipt(again.gateway(), batch);
+        BatchReceipt receipt = receipt(again.gateway(), batch);
         clock.advance(5);
         assertThat(receipt(again.gateway(), batch)).isEqualTo(receipt);
     }
@@ -73,10 +73,10 @@ class FoundBySimulationTest {
         SignedBatch other = introduction("shop");
         receipt(node.gateway(), other);
         SignedBatch batch = introduction("brand");
-        Receipt receipt = receipt(node.gateway(), batch);
+        BatchReceipt receipt = receipt(node.gateway(), batch);
         clock.advance(61_000);
         assertThat(node.step()).isTrue();
-        assertThat(node.gateway().outcome(batch.batchId())).isInstanceOf(Outcome.Unknown.class);
+        assertThat(node.gateway().outcome(batch.batchId())).isInstanceOf(BatchOutcome.Unknown.class);
         clock.advance(-60_000);
         assertThat(receipt(node.gateway(), batch)).isEqualTo(receipt);
         assertThat(receipt(node.gateway(), batch)).isEqualTo(receipt);
@@ -128,12 +128,12 @@ class FoundBySimulationTest {
         assertThat(node.gateway().head().haltReason())
                 .hasValueSatisfying(why -> assertThat(why).contains("no space left"));
         assertThat(node.step()).isFalse();
-        assertThat(node.gateway().submit(batch)).isInstanceOf(Submission.Busy.class);
+        assertThat(node.gateway().submit(batch)).isInstanceOf(BatchSubmissionResult.Busy.class);
         assertThat(node.gateway().head().height()).isEqualTo(1);
         disk.start(false);
         SteppedNode again = start();
         receipt(again.gateway(), batch);
         again.step();
-        assertThat(again.gateway().outcome(batch.batchId())).isInstanceOf(Outcome.Final.class);
+        assertThat(again.gateway().outcome(batch.batchId())).isInstanceOf(BatchOutcome.Final.class);
     }
 }

@@ -2,16 +2,16 @@ package com.jitrace.chain.simulation;
 
 import com.jitrace.chain.block.BlockBody;
 import com.jitrace.chain.block.BlockBuilder;
-import com.jitrace.chain.block.Tip;
+import com.jitrace.chain.block.ChainTip;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.entry.BlockHeader;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.ledger.Ledger;
-import com.jitrace.chain.ledger.State;
+import com.jitrace.chain.ledger.LedgerState;
 import com.jitrace.chain.ledger.World;
-import com.jitrace.chain.merkle.ItemTree;
-import com.jitrace.chain.merkle.StateTree;
-import com.jitrace.chain.signing.OpenedBatch;
+import com.jitrace.chain.merkle.ItemMerkleTree;
+import com.jitrace.chain.merkle.StateMerkleTree;
+import com.jitrace.chain.signing.ParsedBatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ final class Liar {
     private final Genesis genesis;
     private final SimulatedState state;
     private final SimulatedClock clock;
-    private final Supplier<List<OpenedBatch>> known;
+    private final Supplier<List<ParsedBatch>> known;
 
     /** A ledger that accepts every signature. */
     private final Ledger credulous = new Ledger((batch, key) -> true);
@@ -37,7 +37,7 @@ final class Liar {
             Genesis genesis,
             SimulatedState state,
             SimulatedClock clock,
-            Supplier<List<OpenedBatch>> known) {
+            Supplier<List<ParsedBatch>> known) {
         this.chance = chance;
         this.genesis = genesis;
         this.state = state;
@@ -46,7 +46,7 @@ final class Liar {
     }
 
     /** A state without any nonces. */
-    private record Forgetful(State below) implements State {
+    private record Forgetful(LedgerState below) implements LedgerState {
         @Override
         public Optional<CanonicalJson> value(String key) {
             return below.value(key);
@@ -63,12 +63,12 @@ final class Liar {
         }
 
         @Override
-        public Optional<StateTree.Node> node(StateTree.Place place) {
+        public Optional<StateMerkleTree.Node> node(StateMerkleTree.Place place) {
             return below.node(place);
         }
 
         @Override
-        public ItemTree.Node node(ItemTree.Place place) {
+        public ItemMerkleTree.Node node(ItemMerkleTree.Place place) {
             return below.node(place);
         }
     }
@@ -78,7 +78,7 @@ final class Liar {
         return state.tip().map(this::above);
     }
 
-    private byte[] above(Tip tip) {
+    private byte[] above(ChainTip tip) {
         long time = Math.max(clock.millis(), tip.time() + 1);
         long epoch = genesis.epoch();
         String set = genesis.validatorSet().hash().hex();
@@ -98,9 +98,9 @@ final class Liar {
         };
     }
 
-    private byte[] block(Tip tip, State view, long time, long epoch, String proposer, String set) {
+    private byte[] block(ChainTip tip, LedgerState view, long time, long epoch, String proposer, String set) {
         BlockBuilder draft = new BlockBuilder(credulous, tip, view, Math.max(0, time));
-        List<OpenedBatch> batches = known.get();
+        List<ParsedBatch> batches = known.get();
         for (int i = chance.nextInt(BATCHES_MAX + 1); i > 0 && !batches.isEmpty(); i--) {
             draft.add(batches.get(chance.nextInt(batches.size())));
         }

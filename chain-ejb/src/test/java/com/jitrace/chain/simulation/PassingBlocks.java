@@ -1,16 +1,16 @@
 package com.jitrace.chain.simulation;
 
 import com.jitrace.chain.gateway.NetworkState;
-import com.jitrace.chain.node.Blocks;
-import com.jitrace.chain.validator.Watermark;
+import com.jitrace.chain.node.BlockStore;
+import com.jitrace.chain.validator.SigningWatermark;
 import java.io.IOException;
 import java.util.Optional;
 
 /** Forwards all calls; subclasses observe some of them. */
-public class PassingBlocks implements Blocks {
-    private final Blocks blocks;
+public class PassingBlocks implements BlockStore {
+    private final BlockStore blocks;
 
-    protected PassingBlocks(Blocks blocks) {
+    protected PassingBlocks(BlockStore blocks) {
         this.blocks = blocks;
     }
 
@@ -30,7 +30,7 @@ public class PassingBlocks implements Blocks {
     }
 
     @Override
-    public Watermark watermark() {
+    public SigningWatermark watermark() {
         return blocks.watermark();
     }
 
@@ -45,12 +45,12 @@ public class PassingBlocks implements Blocks {
     }
 
     @Override
-    public void append(long firstIndex, byte[] body, Watermark watermark) throws IOException {
+    public void append(long firstIndex, byte[] body, SigningWatermark watermark) throws IOException {
         blocks.append(firstIndex, body, watermark);
     }
 
     @Override
-    public void watermark(Watermark watermark) throws IOException {
+    public void watermark(SigningWatermark watermark) throws IOException {
         blocks.watermark(watermark);
     }
 

@@ -5,13 +5,13 @@ import com.jitrace.chain.adapter.segment.SimulatedDisk;
 import com.jitrace.chain.adapter.segment.SimulatedDisk.Fault;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.ValidatorSet;
-import com.jitrace.chain.checkpoint.Vkey;
-import com.jitrace.chain.entry.Malformed;
+import com.jitrace.chain.checkpoint.VerificationKey;
+import com.jitrace.chain.entry.MalformedStatementException;
+import com.jitrace.chain.gateway.BatchOutcome;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.Outcome;
 import com.jitrace.chain.ledger.World;
-import com.jitrace.chain.node.Identity;
 import com.jitrace.chain.node.Node;
+import com.jitrace.chain.node.NodeIdentity;
 import com.jitrace.chain.node.SteppedNode;
 import com.jitrace.chain.signing.SecretKey;
 import java.io.IOException;
@@ -36,7 +36,7 @@ final class Run {
             "simulation.test/jitrace",
             List.of(new Genesis.Operator("op1", World.publicKey("operator"))),
             1,
-            new ValidatorSet(List.of(new Vkey("v1", VOTE.publicKey()))));
+            new ValidatorSet(List.of(new VerificationKey("v1", VOTE.publicKey()))));
 
     private final long seed;
     private final Counts counts;
@@ -241,7 +241,7 @@ final class Run {
 
     private SteppedNode boot(Genesis genesis) throws IOException {
         WitnessedBlocks blocks = new WitnessedBlocks(disk.blocks(genesis.chainId()), witness);
-        Identity identity = new Identity("v1", VOTE, RECEIPT);
+        NodeIdentity identity = new NodeIdentity("v1", VOTE, RECEIPT);
         return SteppedNode.start(new Node.Parts(genesis, identity, blocks, state, ordering, clock));
     }
 
@@ -275,7 +275,7 @@ final class Run {
         try {
             byte[] genesis = corruption.files().getOrDefault(GENESIS_FILE, new byte[0]);
             return Optional.of(boot(Genesis.parse(genesis)));
-        } catch (Malformed | IllegalArgumentException e) {
+        } catch (MalformedStatementException | IllegalArgumentException e) {
             return Optional.empty();
         }
     }
@@ -320,7 +320,7 @@ final class Run {
         quiet(node);
         clients.look(node.gateway());
         BrokenPromise.unless(
-                node.gateway().outcome(good) instanceof Outcome.Final,
+                node.gateway().outcome(good) instanceof BatchOutcome.Final,
                 Promise.C9,
                 "a good batch is " + node.gateway().outcome(good) + " after " + STEPS_TO_FINAL_MAX + " steps");
         node.close();

@@ -2,7 +2,7 @@ package com.jitrace.chain.simulation;
 
 import com.jitrace.chain.block.BlockBody;
 import com.jitrace.chain.entry.BlockHeader;
-import com.jitrace.chain.node.propose.Ordering;
+import com.jitrace.chain.node.propose.BlockOrdering;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
  * An ordering that loses, repeats, delays and reorders bodies and includes those of other, partly Byzantine, leaders. It keeps its history over a
  * crash and delivers a part of it again.
  */
-final class ScriptedOrdering implements Ordering {
+final class ScriptedOrdering implements BlockOrdering {
     private final RandomGenerator chance;
     /** A node postpones a block whose time is further ahead than this. */
     private static final long HELD_MILLIS = 10_000;

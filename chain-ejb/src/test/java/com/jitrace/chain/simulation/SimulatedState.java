@@ -1,10 +1,10 @@
 package com.jitrace.chain.simulation;
 
-import com.jitrace.chain.block.Executed;
-import com.jitrace.chain.block.Tip;
-import com.jitrace.chain.ledger.Overlay;
-import com.jitrace.chain.ledger.State;
-import com.jitrace.chain.merkle.Tiles;
+import com.jitrace.chain.block.ChainTip;
+import com.jitrace.chain.block.ExecutedBlock;
+import com.jitrace.chain.ledger.LedgerState;
+import com.jitrace.chain.ledger.StateOverlay;
+import com.jitrace.chain.merkle.MerkleTiles;
 import com.jitrace.chain.node.MemoryState;
 import com.jitrace.chain.node.StateStore;
 import java.util.ArrayList;
@@ -17,17 +17,17 @@ import java.util.random.RandomGenerator;
  * everything.
  */
 public final class SimulatedState implements StateStore {
-    private final List<Executed> commits = new ArrayList<>();
+    private final List<ExecutedBlock> commits = new ArrayList<>();
     private Optional<Begin> begin = Optional.empty();
     private MemoryState now = new MemoryState();
 
-    private record Begin(Tip tip, Overlay genesis) {}
+    private record Begin(ChainTip tip, StateOverlay genesis) {}
 
     /** Restores what a new process would find. */
     public void crash(RandomGenerator chance) {
         int mood = chance.nextInt(8);
         int kept = mood == 0 ? 0 : mood == 1 ? chance.nextInt(commits.size() + 1) : commits.size();
-        List<Executed> survivors = List.copyOf(commits.subList(0, kept));
+        List<ExecutedBlock> survivors = List.copyOf(commits.subList(0, kept));
         Optional<Begin> began = mood == 0 ? Optional.empty() : begin;
         clear();
         began.ifPresent(b -> begin(b.tip(), b.genesis()));
@@ -35,28 +35,28 @@ public final class SimulatedState implements StateStore {
     }
 
     @Override
-    public Optional<Tip> tip() {
+    public Optional<ChainTip> tip() {
         return now.tip();
     }
 
     @Override
-    public State state() {
+    public LedgerState state() {
         return now.state();
     }
 
     @Override
-    public Tiles.Source tiles() {
+    public MerkleTiles.Source tiles() {
         return now.tiles();
     }
 
     @Override
-    public void begin(Tip tip, Overlay genesis) {
+    public void begin(ChainTip tip, StateOverlay genesis) {
         begin = Optional.of(new Begin(tip, genesis));
         now.begin(tip, genesis);
     }
 
     @Override
-    public void commit(Executed block) {
+    public void commit(ExecutedBlock block) {
         now.commit(block);
         commits.add(block);
     }

@@ -1,6 +1,6 @@
 package com.jitrace.chain.simulation;
 
-import com.jitrace.chain.checkpoint.Certificate;
+import com.jitrace.chain.checkpoint.CheckpointCertificate;
 import com.jitrace.chain.checkpoint.CheckpointText;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,7 +12,7 @@ final class Witness {
     private long appended;
 
     void signed(String note) {
-        CheckpointText text = Certificate.parse(note)
+        CheckpointText text = CheckpointCertificate.parse(note)
                 .orElseThrow(() -> new BrokenPromise(Promise.C6, "signed what is no note: " + note))
                 .checkpoint();
         signatures++;

@@ -1,31 +1,31 @@
 package com.jitrace.chain.vectors;
 
 import com.jitrace.chain.block.BlockBuilder;
-import com.jitrace.chain.block.Executed;
-import com.jitrace.chain.block.Tip;
-import com.jitrace.chain.checkpoint.Certificate;
+import com.jitrace.chain.block.ChainTip;
+import com.jitrace.chain.block.ExecutedBlock;
+import com.jitrace.chain.checkpoint.CheckpointCertificate;
 import com.jitrace.chain.checkpoint.CheckpointText;
 import com.jitrace.chain.checkpoint.Genesis;
-import com.jitrace.chain.checkpoint.SignatureLine;
+import com.jitrace.chain.checkpoint.NoteSignatureLine;
 import com.jitrace.chain.checkpoint.ValidatorSet;
-import com.jitrace.chain.checkpoint.Vkey;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Governed;
-import com.jitrace.chain.entry.Issue;
-import com.jitrace.chain.entry.Licence;
-import com.jitrace.chain.entry.Party;
-import com.jitrace.chain.entry.Product;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Release;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.checkpoint.VerificationKey;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.GovernanceStatement;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.IssueCodesStatement;
+import com.jitrace.chain.entry.LicenceStatement;
+import com.jitrace.chain.entry.NewPartyStatement;
+import com.jitrace.chain.entry.ProductStatement;
+import com.jitrace.chain.entry.ReleaseStatement;
+import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.ledger.Ledger;
-import com.jitrace.chain.ledger.Overlay;
+import com.jitrace.chain.ledger.StateOverlay;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.node.MemoryState;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.OpenedBatch;
-import com.jitrace.chain.signing.Operators;
+import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.ParsedBatch;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
 import java.nio.charset.StandardCharsets;
@@ -49,9 +49,9 @@ public final class FixedChain {
     public final Genesis genesis;
     public final MemoryState state = new MemoryState();
     public final List<SignedBatch> batches = new ArrayList<>();
-    public final List<Executed> blocks = new ArrayList<>();
+    public final List<ExecutedBlock> blocks = new ArrayList<>();
     public final List<byte[]> leaves = new ArrayList<>();
-    private Tip tip;
+    private ChainTip tip;
 
     public FixedChain() {
         this.genesis = new Genesis(
@@ -60,31 +60,33 @@ public final class FixedChain {
                 List.of(new Genesis.Operator("op1", seed(9).publicKey())),
                 1,
                 new ValidatorSet(IntStream.rangeClosed(1, 4)
-                        .mapToObj(i -> new Vkey(validator(i), seed(i).publicKey()))
+                        .mapToObj(i -> new VerificationKey(validator(i), seed(i).publicKey()))
                         .toList()));
-        this.tip = Tip.before(genesis);
-        Overlay start = new Overlay(state.state());
+        this.tip = ChainTip.before(genesis);
+        StateOverlay start = new StateOverlay(state.state());
         Ledger.begin(start, genesis);
         start.seal();
         state.begin(tip, start);
-        Licence licence = new Licence(List.of(), LICENCE, BRAND, 1_000, TIME + 31_536_000_000L);
-        Product product = new Product(
+        LicenceStatement licence = new LicenceStatement(List.of(), LICENCE, BRAND, 1_000, TIME + 31_536_000_000L);
+        ProductStatement product = new ProductStatement(
                 PRODUCT, Optional.of(Hash.over(ascii(GTIN)).hex()), Optional.of(hash("gtin commit")), hash("sheet"));
-        Issue issue = new Issue(REF, BRAND, COUNT, LICENCE, PRODUCT, hash("batch root"));
+        IssueCodesStatement issue = new IssueCodesStatement(REF, BRAND, COUNT, LICENCE, PRODUCT, hash("batch root"));
         block(
                 batch(
                         "brand",
-                        approved(Party.brand(
+                        approved(NewPartyStatement.brand(
                                 BRAND, "Maison Exemple", List.of("950600"), id("brand key"), pub("brand")))),
                 batch("brand", approved(licence), product, issue));
         block(
-                batch("shop", approved(Party.partner(SHOP, hash("shop name"), id("shop key"), pub("shop")))),
-                batch("brand", new Release(items(0, 49), Optional.empty(), Details.none())));
-        block(batch("brand", new Ship(items(3, 6), SHOP, Details.none())));
+                batch(
+                        "shop",
+                        approved(NewPartyStatement.partner(SHOP, hash("shop name"), id("shop key"), pub("shop")))),
+                batch("brand", new ReleaseStatement(items(0, 49), Optional.empty(), EventDetails.none())));
+        block(batch("brand", new ShipStatement(items(3, 6), SHOP, EventDetails.none())));
     }
 
-    private static com.jitrace.chain.entry.Goods items(int first, int last) {
-        return com.jitrace.chain.entry.Goods.items(REF, Ranges.of(first, last));
+    private static com.jitrace.chain.entry.EventGoods items(int first, int last) {
+        return com.jitrace.chain.entry.EventGoods.items(REF, IndexRanges.of(first, last));
     }
 
     /** A key whose seed is this byte 32 times. */
@@ -120,8 +122,8 @@ public final class FixedChain {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    private Statement approved(Governed statement) {
-        return Operators.sign(statement, genesis.chainId(), "op1", seed(9));
+    private Statement approved(GovernanceStatement statement) {
+        return OperatorSet.sign(statement, genesis.chainId(), "op1", seed(9));
     }
 
     private SignedBatch batch(String author, Statement... statements) {
@@ -133,15 +135,15 @@ public final class FixedChain {
 
     private void block(SignedBatch... signed) {
         BlockBuilder draft = new BlockBuilder(
-                new Ledger(OpenedBatch::signedBy), tip, state.state(), TIME + 1_000L * (blocks.size() + 1));
+                new Ledger(ParsedBatch::signedBy), tip, state.state(), TIME + 1_000L * (blocks.size() + 1));
         for (SignedBatch batch : signed) {
-            OpenedBatch opened = ((OpenedBatch.Opened) OpenedBatch.open(batch, genesis.chainId())).batch();
+            ParsedBatch opened = ((ParsedBatch.Opened) ParsedBatch.open(batch, genesis.chainId())).batch();
             BlockBuilder.Addition addition = draft.add(opened);
             if (!(addition instanceof BlockBuilder.Added)) {
                 throw new AssertionError(addition);
             }
         }
-        Executed block =
+        ExecutedBlock block =
                 draft.close(0, validator(1), genesis.validatorSet().hash().hex());
         state.commit(block);
         tip = block.tip();
@@ -154,12 +156,12 @@ public final class FixedChain {
     }
 
     /** A certificate with the signatures of three of the four validators. */
-    public Certificate certificate() {
+    public CheckpointCertificate certificate() {
         CheckpointText text = checkpoint();
-        return new Certificate(
+        return new CheckpointCertificate(
                 text,
                 IntStream.rangeClosed(1, 3)
-                        .mapToObj(i -> SignatureLine.sign(text.text(), validator(i), seed(i)))
+                        .mapToObj(i -> NoteSignatureLine.sign(text.text(), validator(i), seed(i)))
                         .toList());
     }
 }

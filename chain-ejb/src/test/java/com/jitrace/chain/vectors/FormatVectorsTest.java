@@ -9,18 +9,18 @@ import static com.jitrace.chain.vectors.VectorFile.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.block.BlockBody;
-import com.jitrace.chain.block.Executed;
-import com.jitrace.chain.checkpoint.Certificate;
-import com.jitrace.chain.checkpoint.SignatureLine;
+import com.jitrace.chain.block.ExecutedBlock;
+import com.jitrace.chain.checkpoint.CheckpointCertificate;
+import com.jitrace.chain.checkpoint.NoteSignatureLine;
 import com.jitrace.chain.checkpoint.ValidatorSet;
-import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.entry.BatchHeader;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
-import com.jitrace.chain.entry.Malformed;
+import com.jitrace.chain.entry.MalformedStatementException;
+import com.jitrace.chain.merkle.DomainSeparationTag;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.LogTree;
-import com.jitrace.chain.merkle.Tag;
+import com.jitrace.chain.merkle.MerkleLogTree;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
 import java.nio.charset.StandardCharsets;
@@ -44,7 +44,7 @@ class FormatVectorsTest {
                         .with("public", FixedChain.seed(i).publicKey().toString())
                         .with(
                                 "vkey",
-                                new Vkey(
+                                new VerificationKey(
                                                 FixedChain.validator(i),
                                                 FixedChain.seed(i).publicKey())
                                         .text()))
@@ -55,7 +55,7 @@ class FormatVectorsTest {
                         .with(
                                 "quorum",
                                 new ValidatorSet(IntStream.rangeClosed(1, n)
-                                                .mapToObj(i -> new Vkey(
+                                                .mapToObj(i -> new VerificationKey(
                                                         "v" + i,
                                                         FixedChain.seed(i).publicKey()))
                                                 .toList())
@@ -109,7 +109,7 @@ class FormatVectorsTest {
                                                 .with("hex", hex(bytes(t)))
                                                 .with(
                                                         "valueHash",
-                                                        Hash.tagged(Tag.VAL, bytes(t))
+                                                        Hash.tagged(DomainSeparationTag.VAL, bytes(t))
                                                                 .hex()))
                                         .toList()))
                         .with("refused", Json.texts(withBroken(bad))));
@@ -126,7 +126,7 @@ class FormatVectorsTest {
         try {
             CanonicalJson.parse(bytes);
             return true;
-        } catch (Malformed e) {
+        } catch (MalformedStatementException e) {
             return false;
         }
     }
@@ -140,12 +140,13 @@ class FormatVectorsTest {
         List<CanonicalJson> batches = new ArrayList<>();
         for (SignedBatch batch : chain.batches) {
             BatchHeader header = BatchHeader.parse(batch.leaf());
-            List<Hash> hashes = batch.entries().stream().map(LogTree::leafHash).toList();
+            List<Hash> hashes =
+                    batch.entries().stream().map(MerkleLogTree::leafHash).toList();
             batches.add(CanonicalJson.EMPTY
                     .with("public", author(header).publicKey().base64())
                     .with("batchId", batch.batchId())
                     .with("leaf", text(batch.leaf()))
-                    .with("leafHash", LogTree.leafHash(batch.leaf()).hex())
+                    .with("leafHash", MerkleLogTree.leafHash(batch.leaf()).hex())
                     .with("entries", texts(batch.entries()))
                     .with("entryHashes", hexes(hashes)));
         }
@@ -158,9 +159,9 @@ class FormatVectorsTest {
 
     @Test
     void blocksLogTilesAndProofs() throws Exception {
-        List<Hash> hashes = chain.leaves.stream().map(LogTree::leafHash).toList();
+        List<Hash> hashes = chain.leaves.stream().map(MerkleLogTree::leafHash).toList();
         List<CanonicalJson> blocks = new ArrayList<>();
-        for (Executed block : chain.blocks) {
+        for (ExecutedBlock block : chain.blocks) {
             blocks.add(CanonicalJson.EMPTY
                     .with("leaf", text(block.header().leaf()))
                     .with("hash", block.tip().blockHash())
@@ -175,22 +176,22 @@ class FormatVectorsTest {
                         .with(
                                 "roots",
                                 hexes(IntStream.rangeClosed(1, hashes.size())
-                                        .mapToObj(n -> LogTree.rootOfHashes(hashes.subList(0, n)))
+                                        .mapToObj(n -> MerkleLogTree.rootOfHashes(hashes.subList(0, n)))
                                         .toList()))
                         .with(
                                 "inclusion",
                                 list(IntStream.range(0, hashes.size())
-                                        .mapToObj(i -> hexes(LogTree.inclusion(hashes, i)))
+                                        .mapToObj(i -> hexes(MerkleLogTree.inclusion(hashes, i)))
                                         .toList()))
                         .with("blocks", list(blocks)));
     }
 
     @Test
     void checkpointAndCertificate() throws Exception {
-        Certificate certificate = chain.certificate();
+        CheckpointCertificate certificate = chain.certificate();
         String text = certificate.checkpoint().text();
-        SignatureLine twice = certificate.lines().get(0);
-        SignatureLine stranger = SignatureLine.sign(text, FixedChain.validator(4), FixedChain.seed(5));
+        NoteSignatureLine twice = certificate.lines().get(0);
+        NoteSignatureLine stranger = NoteSignatureLine.sign(text, FixedChain.validator(4), FixedChain.seed(5));
         VectorFile.holds(
                 "checkpoint",
                 CanonicalJson.EMPTY
@@ -199,8 +200,10 @@ class FormatVectorsTest {
                         .with(
                                 "noQuorum",
                                 Json.texts(List.of(
-                                        new Certificate(certificate.checkpoint(), List.of(twice, twice, twice)).note(),
-                                        new Certificate(
+                                        new CheckpointCertificate(
+                                                        certificate.checkpoint(), List.of(twice, twice, twice))
+                                                .note(),
+                                        new CheckpointCertificate(
                                                         certificate.checkpoint(),
                                                         List.of(
                                                                 twice,

@@ -7,13 +7,13 @@ import static com.jitrace.chain.vectors.VectorFile.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Claim;
 import com.jitrace.chain.entry.ItemName;
-import com.jitrace.chain.entry.Transfer;
-import com.jitrace.chain.gateway.Receipt;
+import com.jitrace.chain.entry.OwnerClaimStatement;
+import com.jitrace.chain.entry.OwnerTransferStatement;
+import com.jitrace.chain.gateway.BatchReceipt;
+import com.jitrace.chain.merkle.DomainSeparationTag;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.Opening;
-import com.jitrace.chain.merkle.Tag;
+import com.jitrace.chain.merkle.SaltedOpening;
 import com.jitrace.chain.signing.PublicKey;
 import com.jitrace.chain.signing.SecretKey;
 import java.util.Arrays;
@@ -38,13 +38,13 @@ class OwnerVectorsTest {
                 CanonicalJson.EMPTY.with("name", "\u9152\u5e97"));
         List<CanonicalJson> openings = values.stream()
                 .map(value -> {
-                    byte[] salt = Arrays.copyOf(Hash.over(value.canonical()).bytes(), Opening.SALT_BYTES);
+                    byte[] salt = Arrays.copyOf(Hash.over(value.canonical()).bytes(), SaltedOpening.SALT_BYTES);
                     return CanonicalJson.EMPTY
                             .with("salt", hex(salt))
                             .with("value", value)
                             .with(
                                     "commitment",
-                                    new Opening(salt, value.canonical())
+                                    new SaltedOpening(salt, value.canonical())
                                             .commitment()
                                             .hex());
                 })
@@ -71,11 +71,11 @@ class OwnerVectorsTest {
         SecretKey invite = FixedChain.key("invite");
         String k = owner.publicKey().base64();
         String taken = taker.publicKey().base64();
-        byte[] claim = Claim.signed(chainId, item, k, OWNER_SEQUENCE);
-        byte[] offer = Transfer.Offer.signed(
+        byte[] claim = OwnerClaimStatement.signed(chainId, item, k, OWNER_SEQUENCE);
+        byte[] offer = OwnerTransferStatement.Offer.signed(
                 chainId, invite.publicKey().base64(), item, FixedChain.TIME + 86_400_000, OWNER_SEQUENCE + 1);
-        byte[] accept = Transfer.Accept.signed(
-                item, taken, Hash.over(Tag.OFFER.before(offer)).hex());
+        byte[] accept = OwnerTransferStatement.Accept.signed(
+                item, taken, Hash.over(DomainSeparationTag.OFFER.before(offer)).hex());
         VectorFile.holds(
                 "owners",
                 CanonicalJson.EMPTY
@@ -85,15 +85,17 @@ class OwnerVectorsTest {
                         .with("k", k)
                         .with("taker", taken)
                         .with("invite", invite.publicKey().base64())
-                        .with("claim", signed("claim", Tag.CLAIM, claim, owner))
-                        .with("offer", signed("offer", Tag.OFFER, offer, owner))
+                        .with("claim", signed("claim", DomainSeparationTag.CLAIM, claim, owner))
+                        .with("offer", signed("offer", DomainSeparationTag.OFFER, offer, owner))
                         .with(
                                 "accept",
-                                signed("accept", Tag.ACCEPT, accept, taker)
-                                        .with("inviteSig", base64(invite.sign(Tag.ACCEPT.before(accept))))));
+                                signed("accept", DomainSeparationTag.ACCEPT, accept, taker)
+                                        .with(
+                                                "inviteSig",
+                                                base64(invite.sign(DomainSeparationTag.ACCEPT.before(accept))))));
     }
 
-    private static CanonicalJson signed(String tag, Tag over, byte[] canonical, SecretKey secret) {
+    private static CanonicalJson signed(String tag, DomainSeparationTag over, byte[] canonical, SecretKey secret) {
         return CanonicalJson.EMPTY
                 .with("tag", "jitrace/v1/" + tag + "\n")
                 .with("canonical", text(canonical))
@@ -104,10 +106,12 @@ class OwnerVectorsTest {
     void receipts() throws Exception {
         FixedChain chain = new FixedChain();
         SecretKey secret = FixedChain.key("receipts");
-        String node =
-                new com.jitrace.chain.checkpoint.Vkey(FixedChain.validator(1) + "/receipts", secret.publicKey()).text();
+        String node = new com.jitrace.chain.checkpoint.VerificationKey(
+                        FixedChain.validator(1) + "/receipts", secret.publicKey())
+                .text();
         String batchId = chain.batches.get(0).batchId();
-        Receipt receipt = new Receipt(batchId, node, FixedChain.TIME + 300_000, FixedChain.TIME, secret::sign);
+        BatchReceipt receipt =
+                new BatchReceipt(batchId, node, FixedChain.TIME + 300_000, FixedChain.TIME, secret::sign);
         VectorFile.holds("receipt", CanonicalJson.EMPTY.with("receipt", CanonicalJson.parse(receipt.canonical())));
     }
 

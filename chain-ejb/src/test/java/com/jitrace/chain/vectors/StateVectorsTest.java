@@ -5,14 +5,14 @@ import static com.jitrace.chain.vectors.VectorFile.list;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.Json;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.ledger.Overlay;
+import com.jitrace.chain.ledger.StateOverlay;
+import com.jitrace.chain.merkle.DomainSeparationTag;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.ItemTree;
-import com.jitrace.chain.merkle.LogTree;
-import com.jitrace.chain.merkle.StateTree;
-import com.jitrace.chain.merkle.Tag;
+import com.jitrace.chain.merkle.ItemMerkleTree;
+import com.jitrace.chain.merkle.MerkleLogTree;
+import com.jitrace.chain.merkle.StateMerkleTree;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,9 +27,9 @@ import org.junit.jupiter.api.Test;
 class StateVectorsTest {
     private static final String ISSUED = "{\"h\":\"\",\"n\":0,\"s\":\"issued\"}";
 
-    private final Map<StateTree.Place, StateTree.Node> nodes = new HashMap<>();
+    private final Map<StateMerkleTree.Place, StateMerkleTree.Node> nodes = new HashMap<>();
 
-    private Optional<StateTree.Node> node(StateTree.Place place) {
+    private Optional<StateMerkleTree.Node> node(StateMerkleTree.Place place) {
         return Optional.ofNullable(nodes.get(place));
     }
 
@@ -52,14 +52,14 @@ class StateVectorsTest {
                             .with("until", 1_893_456_000_000L)
                     : CanonicalJson.EMPTY.with("key", "k" + i).with("kind", "brand");
             value = i == 1 ? value.with("key", "k1") : value;
-            nodes.putAll(StateTree.write(
-                    this::node, new TreeMap<>(Map.of(Overlay.path(keys.get(i)), Overlay.valueHash(value)))));
+            nodes.putAll(StateMerkleTree.write(
+                    this::node, new TreeMap<>(Map.of(StateOverlay.path(keys.get(i)), StateOverlay.valueHash(value)))));
             writes.add(CanonicalJson.EMPTY
                     .with("key", keys.get(i))
                     .with("value", value)
-                    .with("path", Overlay.path(keys.get(i)).hex())
-                    .with("valueHash", Overlay.valueHash(value).hex())
-                    .with("root", StateTree.root(this::node).hex()));
+                    .with("path", StateOverlay.path(keys.get(i)).hex())
+                    .with("valueHash", StateOverlay.valueHash(value).hex())
+                    .with("root", StateMerkleTree.root(this::node).hex()));
         }
         // roots after one and two keys, computed by the independent implementation in Python
         assertThat(writes.get(0).text("root"))
@@ -82,7 +82,7 @@ class StateVectorsTest {
     }
 
     private CanonicalJson proof(String key) {
-        StateTree.Path path = StateTree.path(this::node, Overlay.path(key));
+        StateMerkleTree.Path path = StateMerkleTree.path(this::node, StateOverlay.path(key));
         CanonicalJson proof = CanonicalJson.EMPTY.with("key", key).with("siblings", hexes(path.siblings()));
         return path.end()
                 .map(end -> proof.with(
@@ -119,8 +119,8 @@ class StateVectorsTest {
     }
 
     private static CanonicalJson tree(int count, List<String> ranges, String value, List<Integer> indices) {
-        Map<ItemTree.Place, ItemTree.Node> nodes = new HashMap<>();
-        ItemTree.Written written = ItemTree.fresh("T", count, ISSUED);
+        Map<ItemMerkleTree.Place, ItemMerkleTree.Node> nodes = new HashMap<>();
+        ItemMerkleTree.Written written = ItemMerkleTree.fresh("T", count, ISSUED);
         nodes.putAll(written.nodes());
         CanonicalJson tree = CanonicalJson.EMPTY
                 .with("count", count)
@@ -129,9 +129,9 @@ class StateVectorsTest {
         List<CanonicalJson> writes = new ArrayList<>();
         for (int i = 0; i < ranges.size(); i++) {
             String written1 = value.replace("\"n\":2", "\"n\":" + (2 + i));
-            ItemTree.Spans spans = new ItemTree.Spans();
-            Ranges.parse(ranges.get(i)).ranges().forEach(r -> spans.add(r.first(), r.last(), written1));
-            written = ItemTree.write(place -> at(nodes, place), "T", count, spans);
+            ItemMerkleTree.Spans spans = new ItemMerkleTree.Spans();
+            IndexRanges.parse(ranges.get(i)).ranges().forEach(r -> spans.add(r.first(), r.last(), written1));
+            written = ItemMerkleTree.write(place -> at(nodes, place), "T", count, spans);
             nodes.putAll(written.nodes());
             writes.add(CanonicalJson.EMPTY
                     .with("ranges", ranges.get(i))
@@ -139,7 +139,7 @@ class StateVectorsTest {
                     .with("root", written.root().hex()));
         }
         List<CanonicalJson> proofs = indices.stream()
-                .map(i -> ItemTree.path(place -> at(nodes, place), "T", count, i))
+                .map(i -> ItemMerkleTree.path(place -> at(nodes, place), "T", count, i))
                 .map(p -> CanonicalJson.EMPTY.with("value", p.value()).with("siblings", hexes(p.siblings())))
                 .toList();
         List<CanonicalJson> placed = IntStream.range(0, proofs.size())
@@ -150,7 +150,8 @@ class StateVectorsTest {
                 .with("proofs", list(placed));
     }
 
-    private static ItemTree.Node at(Map<ItemTree.Place, ItemTree.Node> nodes, ItemTree.Place place) {
+    private static ItemMerkleTree.Node at(
+            Map<ItemMerkleTree.Place, ItemMerkleTree.Node> nodes, ItemMerkleTree.Place place) {
         return Objects.requireNonNull(nodes.get(place), place::toString);
     }
 
@@ -162,9 +163,9 @@ class StateVectorsTest {
         List<Hash> histories = new ArrayList<>();
         for (String entry : entries) {
             h = Hash.tagged(
-                    Tag.HIST,
+                    DomainSeparationTag.HIST,
                     h.bytes(),
-                    LogTree.leafHash(FixedChain.ascii(entry)).bytes());
+                    MerkleLogTree.leafHash(FixedChain.ascii(entry)).bytes());
             histories.add(h);
         }
         FixedChain chain = new FixedChain();

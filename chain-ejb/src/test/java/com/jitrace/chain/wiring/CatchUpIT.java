@@ -2,7 +2,7 @@ package com.jitrace.chain.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.rules.TestSize;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -54,7 +54,7 @@ class CatchUpIT {
             back.awaitHeight(height);
             long millis = System.currentTimeMillis() - begun;
             operators.follows(back);
-            Vkey vkey = back.joined.orElseThrow().vkey();
+            VerificationKey vkey = back.joined.orElseThrow().vkey();
             operators.add(clerk, vkey);
             operators.votes(vkey, back);
             long voting = System.currentTimeMillis() - begun;

@@ -20,7 +20,7 @@ class ChainNodeIT extends GatewayContract {
 
     @Override
     protected ChainGateway open() throws IOException {
-        opened = Optional.of(ChainNode.open(Settings.at(home)));
+        opened = Optional.of(ChainNode.open(NodeSettings.at(home)));
         return opened.get().node();
     }
 

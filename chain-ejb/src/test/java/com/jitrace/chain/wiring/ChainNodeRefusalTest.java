@@ -17,7 +17,7 @@ class ChainNodeRefusalTest extends RefusalContract {
 
     @Override
     protected ChainGateway open() throws IOException {
-        opened = Optional.of(ChainNode.open(Settings.at(home)));
+        opened = Optional.of(ChainNode.open(NodeSettings.at(home)));
         return opened.get().node();
     }
 

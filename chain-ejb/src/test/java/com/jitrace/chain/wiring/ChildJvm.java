@@ -111,8 +111,8 @@ final class ChildJvm {
     public static void main(String[] arguments) throws IOException, InterruptedException {
         List<Path> homes = List.of(Path.of(arguments[0], "v1"), Path.of(arguments[0], "v2"));
         OwnPorts.network(homes, ORIGIN, 1);
-        try (ChainNode first = ChainNode.open(new Settings(homes.get(0), ORIGIN, false));
-                ChainNode second = ChainNode.open(new Settings(homes.get(1), ORIGIN, false))) {
+        try (ChainNode first = ChainNode.open(new NodeSettings(homes.get(0), ORIGIN, false));
+                ChainNode second = ChainNode.open(new NodeSettings(homes.get(1), ORIGIN, false))) {
             Four.await(
                     "a block",
                     () -> first.node().head().height() > 0

@@ -2,10 +2,10 @@ package com.jitrace.chain.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.adapter.segment.SegmentBlocks;
-import com.jitrace.chain.checkpoint.Certificate;
+import com.jitrace.chain.adapter.segment.SegmentBlockStore;
+import com.jitrace.chain.checkpoint.CheckpointCertificate;
 import com.jitrace.chain.checkpoint.ValidatorSet;
-import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.cli.Main;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,21 +38,21 @@ final class Electorate {
         return changes;
     }
 
-    void add(Four.Member clerk, Vkey vkey) throws InterruptedException {
-        List<Vkey> next = new ArrayList<>(sets.lastEntry().getValue().validators());
+    void add(Four.Member clerk, VerificationKey vkey) throws InterruptedException {
+        List<VerificationKey> next = new ArrayList<>(sets.lastEntry().getValue().validators());
         next.add(vkey);
         changed(clerk, "add " + vkey.text(), next);
     }
 
     void remove(Four.Member clerk, String name) throws InterruptedException {
-        List<Vkey> next = sets.lastEntry().getValue().validators().stream()
+        List<VerificationKey> next = sets.lastEntry().getValue().validators().stream()
                 .filter(v -> !v.name().equals(name))
                 .toList();
         changed(clerk, "remove " + name, next);
     }
 
     /** Waits until the change is in force, two blocks later. */
-    private void changed(Four.Member clerk, String what, List<Vkey> next) throws InterruptedException {
+    private void changed(Four.Member clerk, String what, List<VerificationKey> next) throws InterruptedException {
         long height = clerk.change(++changes, what);
         sets.put(height + 2, new ValidatorSet(next));
         Four.await(what + " counts", () -> heightOf(clerk) >= height + 2);
@@ -73,7 +73,7 @@ final class Electorate {
      *
      * @param own the node with this key
      */
-    void votes(Vkey vkey, Four.Member own) throws IOException, InterruptedException {
+    void votes(VerificationKey vkey, Four.Member own) throws IOException, InterruptedException {
         BooleanSupplier signed = () -> signedAbove(vkey, heightOf(four.members.get(0)) - NEWEST_BLOCKS);
         long patient = System.nanoTime() + PATIENT_NANOS;
         Four.await(vkey.name() + " votes or is late", () -> signed.getAsBoolean() || System.nanoTime() > patient);
@@ -91,11 +91,11 @@ final class Electorate {
     }
 
     /** Whether the first node has a certificate above this height with a signature of this key. */
-    boolean signedAbove(Vkey vkey, long above) {
-        try (SegmentBlocks blocks = four.members.get(0).blocks()) {
+    boolean signedAbove(VerificationKey vkey, long above) {
+        try (SegmentBlockStore blocks = four.members.get(0).blocks()) {
             for (long height = blocks.certified(); height > Math.max(0, above); height--) {
-                Certificate certificate =
-                        Certificate.parse(blocks.certificate(height)).orElseThrow();
+                CheckpointCertificate certificate =
+                        CheckpointCertificate.parse(blocks.certificate(height)).orElseThrow();
                 String text = certificate.checkpoint().text();
                 if (certificate.lines().stream().anyMatch(line -> line.isOf(vkey, text))) {
                     return true;

@@ -6,17 +6,17 @@ import static com.jitrace.chain.ledger.World.party;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.chain.checkpoint.Certificate;
+import com.jitrace.chain.checkpoint.CheckpointCertificate;
 import com.jitrace.chain.checkpoint.Genesis;
-import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.checkpoint.VerificationKey;
+import com.jitrace.chain.gateway.BatchOutcome;
+import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.gateway.CertifiedBlock;
+import com.jitrace.chain.gateway.ChainStandstill;
 import com.jitrace.chain.gateway.NetworkState;
-import com.jitrace.chain.gateway.Outcome;
-import com.jitrace.chain.gateway.Standstill;
-import com.jitrace.chain.gateway.Submission;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.Operators;
+import com.jitrace.chain.signing.OperatorSet;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
 import java.io.IOException;
@@ -49,7 +49,7 @@ class FollowerIT {
     }
 
     private ChainNode open(Path home) throws IOException {
-        return ChainNode.open(new Settings(home, ORIGIN, false));
+        return ChainNode.open(new NodeSettings(home, ORIGIN, false));
     }
 
     private static SignedBatch introduction(Node to, String name, SecretKey operator) {
@@ -57,11 +57,11 @@ class FollowerIT {
                 .sign(
                         id("nonce " + name),
                         System.currentTimeMillis() + 300_000,
-                        List.of(Operators.sign(party(name), to.genesis().chainId(), "op1", operator)));
+                        List.of(OperatorSet.sign(party(name), to.genesis().chainId(), "op1", operator)));
     }
 
     private static boolean isFinal(Node at, SignedBatch batch) {
-        return at.outcome(batch.batchId()) instanceof Outcome.Final;
+        return at.outcome(batch.batchId()) instanceof BatchOutcome.Final;
     }
 
     @Test
@@ -77,9 +77,9 @@ class FollowerIT {
         Four.await("a block", () -> first.head().height() > 0);
 
         // the validators learn its address while they run
-        NewMember.Joined joined = NewMember.join(folder.resolve("auditor"), homes.get(1));
+        MemberFolderCreator.Joined joined = MemberFolderCreator.join(folder.resolve("auditor"), homes.get(1));
         for (Path home : homes) {
-            NewMember.tell(home, joined.vkey().name(), joined.order(), joined.peer());
+            MemberFolderCreator.tell(home, joined.vkey().name(), joined.order(), joined.peer());
         }
         try (ChainNode opened = open(folder.resolve("auditor"))) {
             Node auditor = opened.node();
@@ -91,21 +91,21 @@ class FollowerIT {
             assertThat(first.network().validating()).isTrue();
 
             SignedBatch batch = introduction(auditor, "brand", operator);
-            Four.await("a quorum is heard", () -> auditor.submit(batch) instanceof Submission.Accepted);
+            Four.await("a quorum is heard", () -> auditor.submit(batch) instanceof BatchSubmissionResult.Accepted);
             Four.await("final at a validator", () -> isFinal(first, batch));
             Four.await("final at the auditor", () -> isFinal(auditor, batch));
 
             // three of four validators are enough, two are not, even if the auditor is there
             validators.remove(3).close();
             SignedBatch three = introduction(first, "shop", operator);
-            Four.await("it is taken", () -> first.submit(three) instanceof Submission.Accepted);
+            Four.await("it is taken", () -> first.submit(three) instanceof BatchSubmissionResult.Accepted);
             Four.await("final with three", () -> isFinal(auditor, three));
             validators.remove(2).close();
             Four.await(
                     "too few",
                     () -> first.network()
                             .standstill()
-                            .filter(new Standstill.TooFewHeard(2, 4, 3)::equals)
+                            .filter(new ChainStandstill.TooFewHeard(2, 4, 3)::equals)
                             .isPresent());
             long height = auditor.head().height();
             assertThat(first.head().height()).isEqualTo(height);
@@ -129,19 +129,20 @@ class FollowerIT {
     @Test
     void aChainThatBeganWithOneNodeTakesOthersIn() throws Exception {
         Path home = folder.resolve("alone");
-        try (ChainNode alone = ChainNode.open(new Settings(home, ORIGIN, true))) {
+        try (ChainNode alone = ChainNode.open(new NodeSettings(home, ORIGIN, true))) {
             SignedBatch before = introduction(alone.node(), "brand", operator(home));
-            assertThat(alone.node().submit(before)).isInstanceOf(Submission.Accepted.class);
+            assertThat(alone.node().submit(before)).isInstanceOf(BatchSubmissionResult.Accepted.class);
             Four.await("final alone", () -> isFinal(alone.node(), before));
-            assertThatThrownBy(() -> NewMember.join(folder.resolve("second"), home))
+            assertThatThrownBy(() -> MemberFolderCreator.join(folder.resolve("second"), home))
                     .hasMessageContaining("has opened the chain");
         }
-        NewMember.Joined joined = NewMember.join(folder.resolve("second"), home);
-        NewMember.tell(home, joined.vkey().name(), joined.order(), joined.peer());
+        MemberFolderCreator.Joined joined = MemberFolderCreator.join(folder.resolve("second"), home);
+        MemberFolderCreator.tell(home, joined.vkey().name(), joined.order(), joined.peer());
         try (ChainNode first = open(home);
                 ChainNode second = open(folder.resolve("second"))) {
             SignedBatch after = introduction(second.node(), "shop", operator(home));
-            Four.await("the second takes it", () -> second.node().submit(after) instanceof Submission.Accepted);
+            Four.await(
+                    "the second takes it", () -> second.node().submit(after) instanceof BatchSubmissionResult.Accepted);
             Four.await("final at both", () -> isFinal(first.node(), after) && isFinal(second.node(), after));
             assertThat(second.node().network().validating()).isFalse();
             assertThat(first.node().network().followers())
@@ -172,9 +173,10 @@ class FollowerIT {
                 .contains("exit code 1");
     }
 
-    private static void assertNeverSigned(Node node, Vkey vkey, long height) {
+    private static void assertNeverSigned(Node node, VerificationKey vkey, long height) {
         for (CertifiedBlock block : node.blocks(1, (int) height)) {
-            Certificate certificate = Certificate.parse(block.certificate()).orElseThrow();
+            CheckpointCertificate certificate =
+                    CheckpointCertificate.parse(block.certificate()).orElseThrow();
             assertThat(certificate.lines()).noneMatch(line -> line.name().equals(vkey.name()));
         }
     }

@@ -2,9 +2,9 @@ package com.jitrace.chain.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.adapter.segment.SegmentBlocks;
+import com.jitrace.chain.adapter.segment.SegmentBlockStore;
 import com.jitrace.chain.block.BlockBody;
-import com.jitrace.chain.checkpoint.Certificate;
+import com.jitrace.chain.checkpoint.CheckpointCertificate;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.gateway.CertifiedBlock;
@@ -72,7 +72,7 @@ final class Four implements AutoCloseable {
 
         private volatile boolean silent;
         private volatile boolean killed;
-        Optional<NewMember.Joined> joined = Optional.empty();
+        Optional<MemberFolderCreator.Joined> joined = Optional.empty();
         /** Whether it submits nothing by itself. */
         boolean quiet;
 
@@ -253,8 +253,8 @@ final class Four implements AutoCloseable {
                     .isTrue();
         }
 
-        SegmentBlocks blocks() {
-            return SegmentBlocks.open(home.resolve("chain"), genesis.chainId());
+        SegmentBlockStore blocks() {
+            return SegmentBlockStore.open(home.resolve("chain"), genesis.chainId());
         }
     }
 
@@ -273,11 +273,11 @@ final class Four implements AutoCloseable {
 
     /** Adds a node and tells its address to all others. */
     Member join(Path home) throws IOException {
-        NewMember.Joined joined = NewMember.join(home, members.get(0).home);
+        MemberFolderCreator.Joined joined = MemberFolderCreator.join(home, members.get(0).home);
         Member member = new Member(home);
         member.joined = Optional.of(joined);
         for (Member other : members) {
-            NewMember.tell(
+            MemberFolderCreator.tell(
                     other.home, joined.vkey().name(), "127.0.0.1", joined.order(), joined.peer(), joined.certificate());
         }
         members.add(member);
@@ -359,19 +359,20 @@ final class Four implements AutoCloseable {
             assertThat(refused).isEmpty();
         }
         Map<String, Long> places = new HashMap<>();
-        List<SegmentBlocks> all = new ArrayList<>();
+        List<SegmentBlockStore> all = new ArrayList<>();
         members.forEach(m -> all.add(m.blocks()));
-        long common = all.stream().mapToLong(SegmentBlocks::certified).min().orElse(0);
-        long longest = all.stream().mapToLong(SegmentBlocks::certified).max().orElse(0);
-        SegmentBlocks first =
+        long common = all.stream().mapToLong(SegmentBlockStore::certified).min().orElse(0);
+        long longest =
+                all.stream().mapToLong(SegmentBlockStore::certified).max().orElse(0);
+        SegmentBlockStore first =
                 all.stream().filter(b -> b.certified() == longest).findFirst().orElseThrow();
         for (long height = 1; height <= longest; height++) {
             byte[] body = first.body(height);
-            for (SegmentBlocks one : all) {
+            for (SegmentBlockStore one : all) {
                 if (height <= one.certified()) {
                     assertThat(one.body(height)).as("height " + height).isEqualTo(body);
-                    Certificate certificate =
-                            Certificate.parse(one.certificate(height)).orElseThrow();
+                    CheckpointCertificate certificate =
+                            CheckpointCertificate.parse(one.certificate(height)).orElseThrow();
                     assertThat(certificate.certifiedBy(signers.apply(height))
                                     || settled.stream().anyMatch(certificate::certifiedBy))
                             .isTrue();
@@ -382,7 +383,7 @@ final class Four implements AutoCloseable {
                     .forEach(b ->
                             assertThat(places.put(b.batchId(), b.firstIndex())).isNull());
         }
-        all.forEach(SegmentBlocks::close);
+        all.forEach(SegmentBlockStore::close);
         finals.forEach((id, told) -> assertThat(places).containsEntry(id, told.index()));
         return new long[] {common, longest, places.size()};
     }

@@ -5,17 +5,17 @@ import static com.jitrace.chain.ledger.World.id;
 import static com.jitrace.chain.ledger.World.key;
 
 import com.jitrace.chain.entry.BlockHeader;
-import com.jitrace.chain.entry.Party;
-import com.jitrace.chain.entry.Product;
+import com.jitrace.chain.entry.NewPartyStatement;
+import com.jitrace.chain.entry.ProductStatement;
 import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.entry.ValidatorChange;
+import com.jitrace.chain.entry.ValidatorChangeStatement;
+import com.jitrace.chain.gateway.BatchOutcome;
+import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.gateway.CertifiedBlock;
-import com.jitrace.chain.gateway.Head;
-import com.jitrace.chain.gateway.Outcome;
-import com.jitrace.chain.gateway.Submission;
+import com.jitrace.chain.gateway.ChainHead;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.Operators;
+import com.jitrace.chain.signing.OperatorSet;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
 import java.io.BufferedReader;
@@ -73,7 +73,7 @@ public final class FourSubject {
      */
     public static void main(String[] arguments) throws Exception {
         ChainNode opened = ChainNode.open(
-                new Settings(Path.of(arguments[0]), "four.test/jitrace", false),
+                new NodeSettings(Path.of(arguments[0]), "four.test/jitrace", false),
                 Clock.offset(Clock.systemUTC(), Duration.ofMillis(Long.parseLong(arguments[4]))));
         FourSubject subject = new FourSubject(
                 opened.node(), SeedFile.read(Path.of(arguments[1])), arguments[2], Long.parseLong(arguments[3]));
@@ -125,24 +125,27 @@ public final class FourSubject {
     private void change(String[] words) throws InterruptedException {
         Optional<String> what = Optional.of(words[3]);
         boolean add = words[2].equals("add");
-        ValidatorChange change = new ValidatorChange(
+        ValidatorChangeStatement change = new ValidatorChangeStatement(
                 List.of(), add ? what : Optional.empty(), add ? Optional.empty() : what, Long.parseLong(words[1]));
         synchronized (introducing) {
             if (!introduced) {
-                introduced = taken(signed("introduction", party(round))) instanceof Submission.Accepted;
+                introduced = taken(signed("introduction", party(round))) instanceof BatchSubmissionResult.Accepted;
             }
         }
         SignedBatch batch = signed(
-                "change " + words[1], Operators.sign(change, node.genesis().chainId(), "op1", operator));
-        Submission answer = taken(batch);
-        Outcome outcome = node.outcome(batch.batchId());
-        while (answer instanceof Submission.Accepted
-                && !(outcome instanceof Outcome.Final)
-                && !(outcome instanceof Outcome.Refused)) {
+                "change " + words[1], OperatorSet.sign(change, node.genesis().chainId(), "op1", operator));
+        BatchSubmissionResult answer = taken(batch);
+        BatchOutcome outcome = node.outcome(batch.batchId());
+        while (answer instanceof BatchSubmissionResult.Accepted
+                && !(outcome instanceof BatchOutcome.Final)
+                && !(outcome instanceof BatchOutcome.Refused)) {
             node.awaitBlockAfter(node.head().height(), RETRY_MILLIS / 10);
             outcome = node.outcome(batch.batchId());
         }
-        say(outcome instanceof Outcome.Final place ? "CHANGED " + place.height() + "." : "REFUSED " + outcome + ".");
+        say(
+                outcome instanceof BatchOutcome.Final place
+                        ? "CHANGED " + place.height() + "."
+                        : "REFUSED " + outcome + ".");
     }
 
     /**
@@ -158,8 +161,8 @@ public final class FourSubject {
             accepted(signer.sign(id("nonce " + brand), begun + 300_000, List.of(party(brand))), waiting);
             for (int from = 0; from < entries; from += perBatch) {
                 List<Statement> statements = IntStream.range(from, Math.min(entries, from + perBatch))
-                        .<Statement>mapToObj(
-                                i -> new Product(id(brand + i), Optional.empty(), Optional.empty(), hash(brand + i)))
+                        .<Statement>mapToObj(i -> new ProductStatement(
+                                id(brand + i), Optional.empty(), Optional.empty(), hash(brand + i)))
                         .toList();
                 accepted(
                         signer.sign(id("nonce " + brand + from), System.currentTimeMillis() + 300_000, statements),
@@ -174,12 +177,12 @@ public final class FourSubject {
 
     private void accepted(SignedBatch batch, Deque<SignedBatch> waiting) throws InterruptedException {
         settled(waiting, FILL_ENTRIES_MAX / batch.entries().size());
-        Submission answer = node.submit(batch);
-        while (answer instanceof Submission.Busy) {
+        BatchSubmissionResult answer = node.submit(batch);
+        while (answer instanceof BatchSubmissionResult.Busy) {
             Thread.sleep(RETRY_MILLIS / 10);
             answer = node.submit(batch);
         }
-        if (!(answer instanceof Submission.Accepted)) {
+        if (!(answer instanceof BatchSubmissionResult.Accepted)) {
             say("REFUSED " + answer + ".");
         }
         waiting.add(batch);
@@ -188,10 +191,10 @@ public final class FourSubject {
     /** Waits until at most this many batches are open. */
     private void settled(Deque<SignedBatch> waiting, int most) throws InterruptedException {
         while (waiting.size() > most) {
-            Outcome outcome = node.outcome(waiting.getFirst().batchId());
-            if (outcome instanceof Outcome.Final) {
+            BatchOutcome outcome = node.outcome(waiting.getFirst().batchId());
+            if (outcome instanceof BatchOutcome.Final) {
                 waiting.removeFirst();
-            } else if (outcome instanceof Outcome.Refused) {
+            } else if (outcome instanceof BatchOutcome.Refused) {
                 say("REFUSED " + outcome + ".");
                 waiting.removeFirst();
             } else {
@@ -201,8 +204,8 @@ public final class FourSubject {
     }
 
     private Statement party(String name) {
-        return Operators.sign(
-                Party.brand(
+        return OperatorSet.sign(
+                NewPartyStatement.brand(
                         id(name),
                         name,
                         List.of(),
@@ -218,9 +221,9 @@ public final class FourSubject {
                 .sign(id(nonce + round), System.currentTimeMillis() + 300_000, List.of(statement));
     }
 
-    private Submission taken(SignedBatch batch) throws InterruptedException {
-        Submission answer = node.submit(batch);
-        while (answer instanceof Submission.Busy) {
+    private BatchSubmissionResult taken(SignedBatch batch) throws InterruptedException {
+        BatchSubmissionResult answer = node.submit(batch);
+        while (answer instanceof BatchSubmissionResult.Busy) {
             Thread.sleep(RETRY_MILLIS / 10);
             answer = node.submit(batch);
         }
@@ -228,7 +231,7 @@ public final class FourSubject {
     }
 
     private void head() {
-        Head head = node.head();
+        ChainHead head = node.head();
         if (head.height() != lastRoot.height()) {
             CertifiedBlock block = node.blocks(head.height(), 1).get(0);
             lastRoot = new StateRoot(
@@ -266,19 +269,19 @@ public final class FourSubject {
     /** The first batch registers a brand, all later ones describe a product of it. */
     private void submit(int i, long due) throws InterruptedException {
         SignedBatch batch;
-        Submission answer;
+        BatchSubmissionResult answer;
         synchronized (introducing) {
             Statement statement = !introduced
                     ? party(round)
-                    : new Product(id(round + i), Optional.empty(), Optional.empty(), hash(round + i));
+                    : new ProductStatement(id(round + i), Optional.empty(), Optional.empty(), hash(round + i));
             batch = new BatchSigner(node.genesis().chainId(), id(round), id(round + " key"), key(round))
                     .sign(id("nonce " + round + i), System.currentTimeMillis() + 300_000, List.of(statement));
             answer = node.submit(batch);
-            introduced |= answer instanceof Submission.Accepted;
+            introduced |= answer instanceof BatchSubmissionResult.Accepted;
         }
-        if (answer instanceof Submission.Accepted) {
+        if (answer instanceof BatchSubmissionResult.Accepted) {
             open.add(new Sent(batch, due));
-        } else if (answer instanceof Submission.Busy busy) {
+        } else if (answer instanceof BatchSubmissionResult.Busy busy) {
             say("BUSY " + busy.why() + ".");
             Thread.sleep(RETRY_MILLIS / 10);
         } else {
@@ -290,11 +293,11 @@ public final class FourSubject {
     private void settle() {
         for (int left = open.size(); left > 0; left--) {
             Sent sent = open.remove();
-            Outcome outcome = node.outcome(sent.batch().batchId());
-            if (outcome instanceof Outcome.Final place) {
+            BatchOutcome outcome = node.outcome(sent.batch().batchId());
+            if (outcome instanceof BatchOutcome.Final place) {
                 say("FINAL " + sent.batch().batchId() + " " + place.firstIndex() + " "
                         + (System.currentTimeMillis() - sent.due()) + " " + sent.due() + ".");
-            } else if (outcome instanceof Outcome.Refused refused) {
+            } else if (outcome instanceof BatchOutcome.Refused refused) {
                 say("REFUSED " + refused.refusal() + ".");
             } else {
                 open.add(sent);

@@ -3,18 +3,18 @@ package com.jitrace.chain.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.block.BlockValidation;
-import com.jitrace.chain.block.Tip;
+import com.jitrace.chain.block.ChainTip;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.entry.BlockHeader;
+import com.jitrace.chain.gateway.BatchOutcome;
 import com.jitrace.chain.gateway.CertifiedBlock;
-import com.jitrace.chain.gateway.Outcome;
 import com.jitrace.chain.gateway.StateProof;
 import com.jitrace.chain.ledger.Ledger;
-import com.jitrace.chain.ledger.Overlay;
-import com.jitrace.chain.merkle.StateTree;
+import com.jitrace.chain.ledger.StateOverlay;
+import com.jitrace.chain.merkle.StateMerkleTree;
 import com.jitrace.chain.node.MemoryState;
 import com.jitrace.chain.node.Node;
-import com.jitrace.chain.signing.OpenedBatch;
+import com.jitrace.chain.signing.ParsedBatch;
 import com.jitrace.rules.TestSeed;
 import com.jitrace.rules.TestSize;
 import java.io.BufferedReader;
@@ -49,7 +49,7 @@ class KillIT {
     private final Map<String, Long> acknowledged = new HashMap<>();
     private final Map<String, Integer> found = new HashMap<>();
     private final MemoryState replayed = new MemoryState();
-    private Tip tip = new Tip(0, "", -1, com.jitrace.chain.merkle.LogFrontier.EMPTY);
+    private ChainTip tip = new ChainTip(0, "", -1, com.jitrace.chain.merkle.MerkleLogFrontier.EMPTY);
 
     @Test
     void whatWasFinalBeforeAKillIsThereOnceAfterwardsInTheStateOfAReplay() throws Exception {
@@ -58,7 +58,7 @@ class KillIT {
         for (int kill = 0; kill < KILLS; kill++) {
             boolean early = kill % EARLY_EVERY == EARLY_EVERY - 1;
             runAndKill(kill, early ? 0 : 1 + random.nextInt(LINES_MAX), random.nextInt(START_MILLIS_MAX));
-            try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+            try (ChainNode opened = ChainNode.open(NodeSettings.at(home))) {
                 check(opened.node());
             }
         }
@@ -71,10 +71,10 @@ class KillIT {
         assertThat(node.head().haltReason()).isEmpty();
         Genesis genesis = node.genesis();
         if (replayed.tip().isEmpty()) {
-            Overlay start = new Overlay(replayed.state());
+            StateOverlay start = new StateOverlay(replayed.state());
             Ledger.begin(start, genesis);
             start.seal();
-            tip = Tip.before(genesis);
+            tip = ChainTip.before(genesis);
             replayed.begin(tip, start);
         }
         if (node.head().height() == 0) {
@@ -88,13 +88,14 @@ class KillIT {
         assertThat(found.values()).allMatch(times -> times == 1);
         acknowledged.forEach((batchId, index) -> {
             assertThat(found).containsKey(batchId);
-            assertThat(((Outcome.Final) node.outcome(batchId)).firstIndex()).isEqualTo(index);
+            assertThat(((BatchOutcome.Final) node.outcome(batchId)).firstIndex())
+                    .isEqualTo(index);
         });
     }
 
     private void replay(Node node, long height) {
         BlockValidation succession = new BlockValidation(
-                new Ledger(OpenedBatch::signedBy), node.genesis().chainId());
+                new Ledger(ParsedBatch::signedBy), node.genesis().chainId());
         while (tip.height() < height) {
             CertifiedBlock block = node.blocks(tip.height() + 1, 1).get(0);
             BlockValidation.Result result = succession.judge(tip, replayed.state(), block.leaves());
@@ -107,13 +108,13 @@ class KillIT {
 
     /** Checks that the proof from the node's stored tree leads to the root of the replayed state. */
     private void sameState(StateProof proof) {
-        Optional<StateTree.Leaf> end =
-                proof.value().map(v -> new StateTree.Leaf(Overlay.path(proof.key()), Overlay.valueHash(v)));
-        assertThat(StateTree.shows(
-                        StateTree.root(replayed.state()),
-                        Overlay.path(proof.key()),
-                        proof.value().map(Overlay::valueHash),
-                        new StateTree.Path(proof.path(), end)))
+        Optional<StateMerkleTree.Leaf> end = proof.value()
+                .map(v -> new StateMerkleTree.Leaf(StateOverlay.path(proof.key()), StateOverlay.valueHash(v)));
+        assertThat(StateMerkleTree.shows(
+                        StateMerkleTree.root(replayed.state()),
+                        StateOverlay.path(proof.key()),
+                        proof.value().map(StateOverlay::valueHash),
+                        new StateMerkleTree.Path(proof.path(), end)))
                 .isTrue();
     }
 

@@ -4,11 +4,11 @@ import static com.jitrace.chain.ledger.World.id;
 import static com.jitrace.chain.ledger.World.key;
 import static com.jitrace.chain.ledger.World.party;
 
-import com.jitrace.chain.gateway.Outcome;
-import com.jitrace.chain.gateway.Submission;
+import com.jitrace.chain.gateway.BatchOutcome;
+import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.Operators;
+import com.jitrace.chain.signing.OperatorSet;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ public final class KillSubject {
     /** @param arguments home, number of the round */
     public static void main(String[] arguments) throws Exception {
         Path home = Path.of(arguments[0]);
-        ChainNode opened = ChainNode.open(Settings.at(home));
+        ChainNode opened = ChainNode.open(NodeSettings.at(home));
         Node node = opened.node();
         SecretKey operator = SeedFile.read(home.resolve("operators/op1.seed"));
         Deque<String> sent = new ArrayDeque<>();
@@ -35,16 +35,16 @@ public final class KillSubject {
                     .sign(
                             id("nonce " + name),
                             System.currentTimeMillis() + 300_000,
-                            List.of(Operators.sign(party(name), node.genesis().chainId(), "op1", operator)));
-            if (node.submit(batch) instanceof Submission.Accepted) {
+                            List.of(OperatorSet.sign(party(name), node.genesis().chainId(), "op1", operator)));
+            if (node.submit(batch) instanceof BatchSubmissionResult.Accepted) {
                 sent.add(batch.batchId());
             }
             while (sent.size() > AHEAD_BATCHES) {
                 String batchId = sent.remove();
-                while (!(node.outcome(batchId) instanceof Outcome.Final)) {
+                while (!(node.outcome(batchId) instanceof BatchOutcome.Final)) {
                     node.awaitBlockAfter(node.head().height(), 20);
                 }
-                Outcome.Final place = (Outcome.Final) node.outcome(batchId);
+                BatchOutcome.Final place = (BatchOutcome.Final) node.outcome(batchId);
                 System.out.println("FINAL " + batchId + " " + place.firstIndex() + ".");
             }
         }

@@ -2,9 +2,9 @@ package com.jitrace.chain.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.adapter.segment.SegmentBlocks;
+import com.jitrace.chain.adapter.segment.SegmentBlockStore;
 import com.jitrace.chain.block.BlockBody;
-import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.entry.BlockHeader;
 import com.jitrace.chain.gateway.LeaderFault;
 import com.jitrace.rules.TestSize;
@@ -53,8 +53,10 @@ class LyingLeaderIT {
     private static boolean lie(Four four, LeaderFault fault) throws IOException, InterruptedException {
         awaitFinal(four.members);
         String name = leader(four);
-        Four.Member liar = four.members.get(
-                four.genesis.validators().stream().map(Vkey::name).toList().indexOf(name));
+        Four.Member liar = four.members.get(four.genesis.validators().stream()
+                .map(VerificationKey::name)
+                .toList()
+                .indexOf(name));
         List<Four.Member> honest = four.members.stream().filter(m -> m != liar).toList();
         Path order = Files.createFile(liar.home.resolve(fault.name()));
         long millis = awaitFinal(honest);
@@ -78,7 +80,7 @@ class LyingLeaderIT {
     }
 
     private static String leader(Four four) throws IOException {
-        try (SegmentBlocks blocks = four.members.getFirst().blocks()) {
+        try (SegmentBlockStore blocks = four.members.getFirst().blocks()) {
             return BlockHeader.parse(
                             BlockBody.decode(blocks.body(blocks.certified())).getLast())
                     .proposer();

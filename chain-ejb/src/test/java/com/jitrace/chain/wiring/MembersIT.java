@@ -2,7 +2,7 @@ package com.jitrace.chain.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.checkpoint.VerificationKey;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -27,14 +27,14 @@ class MembersIT {
             Four.Member fifth = four.join(folder.resolve("v5"));
             fifth.start();
             Four.await("the fifth is up", () -> fifth.up);
-            Vkey newcomer = fifth.joined.orElseThrow().vkey();
+            VerificationKey newcomer = fifth.joined.orElseThrow().vkey();
             operators.follows(fifth);
             operators.add(clerk, newcomer);
             operators.votes(newcomer, fifth);
 
             // changes the key of the second validator: removes it and adds it again
             Four.Member second = four.members.get(1);
-            Vkey next = NewMember.nextKey(second.home);
+            VerificationKey next = MemberFolderCreator.nextKey(second.home);
             second.stop();
             second.start();
             Four.await("the second is up", () -> second.up);
@@ -44,7 +44,7 @@ class MembersIT {
 
             // removes the third validator; it logs that and follows the chain
             Four.Member third = four.members.get(2);
-            Vkey former = four.genesis.validators().get(2);
+            VerificationKey former = four.genesis.validators().get(2);
             operators.remove(clerk, former.name());
             long left = Electorate.heightOf(clerk);
             four.nextFinal();
@@ -59,7 +59,7 @@ class MembersIT {
             Four.Member sixth = four.join(folder.resolve("v6"));
             sixth.start();
             Four.await("the sixth is up", () -> sixth.up);
-            Vkey replacement = sixth.joined.orElseThrow().vkey();
+            VerificationKey replacement = sixth.joined.orElseThrow().vkey();
             assertThat(replacement.name()).isNotEqualTo(newcomer.name());
             operators.remove(clerk, four.genesis.validators().get(3).name());
             operators.add(clerk, replacement);
@@ -95,7 +95,7 @@ class MembersIT {
             first.stop();
             four.members.remove(first);
             second.kill();
-            NewMember.forget(second.home, former);
+            MemberFolderCreator.forget(second.home, former);
             second.start();
             four.nextFinal();
             Four.Member third = four.join(folder.resolve("v3"));

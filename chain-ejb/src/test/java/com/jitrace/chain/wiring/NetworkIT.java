@@ -2,15 +2,15 @@ package com.jitrace.chain.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.adapter.http.LoneServer;
-import com.jitrace.chain.adapter.http.ReadInterface;
-import com.jitrace.chain.adapter.peer.SocketPeers;
-import com.jitrace.chain.checkpoint.Certificate;
+import com.jitrace.chain.adapter.http.ChainHttpApi;
+import com.jitrace.chain.adapter.http.StandaloneHttpServer;
+import com.jitrace.chain.adapter.peer.TcpPeers;
+import com.jitrace.chain.checkpoint.CheckpointCertificate;
 import com.jitrace.chain.checkpoint.CheckpointText;
 import com.jitrace.chain.checkpoint.Genesis;
-import com.jitrace.chain.checkpoint.SignatureLine;
+import com.jitrace.chain.checkpoint.NoteSignatureLine;
 import com.jitrace.chain.checkpoint.ValidatorSet;
-import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
 import com.jitrace.chain.merkle.Hash;
@@ -45,7 +45,7 @@ class NetworkIT {
 
     private final HttpClient client = HttpClient.newHttpClient();
 
-    private CanonicalJson network(LoneServer server) {
+    private CanonicalJson network(StandaloneHttpServer server) {
         try {
             HttpResponse<byte[]> got = client.send(
                     HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + "/chain/network"))
@@ -72,13 +72,13 @@ class NetworkIT {
 
     private static PeerMessage.Standing voting(String root, String name, SecretKey key) {
         CheckpointText text = new CheckpointText(ORIGIN, SIZE, Hash.over(root.getBytes(StandardCharsets.UTF_8)));
-        Vote vote = new Vote(text, SignatureLine.sign(text.text(), name, key));
+        Vote vote = new Vote(text, NoteSignatureLine.sign(text.text(), name, key));
         return new PeerMessage.Standing(
                 0, Optional.empty(), System.currentTimeMillis(), Optional.of(vote.note()), 0, 0);
     }
 
     private ChainNode open(Path home) throws IOException {
-        return ChainNode.open(new Settings(home, ORIGIN, false));
+        return ChainNode.open(new NodeSettings(home, ORIGIN, false));
     }
 
     @Test
@@ -86,13 +86,13 @@ class NetworkIT {
         List<Path> homes =
                 Stream.of("v1", "v2", "v3", "v4").map(folder::resolve).toList();
         Genesis genesis = OwnPorts.network(homes, ORIGIN, 1);
-        Vkey liarKey = genesis.validators().get(1);
+        VerificationKey liarKey = genesis.validators().get(1);
         SecretKey secret = SeedFile.read(homes.get(1).resolve("chain/keys/vote.seed"));
         try (ChainNode one = open(homes.get(0));
                 ChainNode three = open(homes.get(2));
-                LoneServer server = new LoneServer(new ReadInterface(one.node()), 0);
-                SocketPeers liar = new SocketPeers(
-                        Network.read(homes.get(1).resolve("chain")).peers(genesis.chainId(), Optional.empty()))) {
+                StandaloneHttpServer server = new StandaloneHttpServer(new ChainHttpApi(one.node()), 0);
+                TcpPeers liar = new TcpPeers(NetworkAddresses.read(homes.get(1).resolve("chain"))
+                        .peers(genesis.chainId(), Optional.empty()))) {
             String honest = genesis.validators().get(0).name();
             try (ChainNode four = open(homes.get(3))) {
                 assertThat(four.node().genesis().chainId()).isEqualTo(genesis.chainId());
@@ -108,10 +108,12 @@ class NetworkIT {
                 assertThat(lie.text("validator")).isEqualTo(liarKey.name());
                 assertThat(lie.whole("size")).isEqualTo(SIZE);
                 // the evidence must convince a reader who trusts neither of the nodes
-                Vkey shown = Vkey.parse(lie.text("vkey")).orElseThrow();
+                VerificationKey shown = VerificationKey.parse(lie.text("vkey")).orElseThrow();
                 assertThat(shown).isEqualTo(liarKey);
-                Certificate first = Certificate.parse(lie.text("first")).orElseThrow();
-                Certificate second = Certificate.parse(lie.text("second")).orElseThrow();
+                CheckpointCertificate first =
+                        CheckpointCertificate.parse(lie.text("first")).orElseThrow();
+                CheckpointCertificate second =
+                        CheckpointCertificate.parse(lie.text("second")).orElseThrow();
                 ValidatorSet set = new ValidatorSet(List.of(shown));
                 assertThat(first.signers(set)).containsExactly(liarKey.name());
                 assertThat(second.signers(set)).containsExactly(liarKey.name());

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Ports that no test in another JVM takes while a node starts or is stopped. They lie above those that {@link NewNetwork} chooses, and below those
+ * Ports that no test in another JVM takes while a node starts or is stopped. They lie above those that {@link NetworkFolderCreator} chooses, and below those
  * of outgoing connections.
  */
 public final class OwnPorts {
@@ -26,17 +26,17 @@ public final class OwnPorts {
 
     private OwnPorts() {}
 
-    /** Like {@link NewNetwork#create}, with ports of this JVM's share. */
+    /** Like {@link NetworkFolderCreator#create}, with ports of this JVM's share. */
     public static Genesis network(List<Path> homes, String origin, int operators) throws IOException {
-        Genesis genesis = NewNetwork.create(homes, origin, operators);
-        List<Network.Place> places = new ArrayList<>();
-        for (Network.Place place :
-                Network.read(homes.getFirst().resolve("chain")).nodes()) {
-            places.add(new Network.Place(place.name(), next(), next()));
+        Genesis genesis = NetworkFolderCreator.create(homes, origin, operators);
+        List<NetworkAddresses.Place> places = new ArrayList<>();
+        for (NetworkAddresses.Place place :
+                NetworkAddresses.read(homes.getFirst().resolve("chain")).nodes()) {
+            places.add(new NetworkAddresses.Place(place.name(), next(), next()));
         }
         for (Path home : homes) {
             Path chain = home.resolve("chain");
-            new Network(Network.read(chain).self(), places).write(chain);
+            new NetworkAddresses(NetworkAddresses.read(chain).self(), places).write(chain);
         }
         return genesis;
     }

@@ -6,11 +6,11 @@ import static com.jitrace.chain.ledger.World.party;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.gateway.Outcome;
-import com.jitrace.chain.gateway.Submission;
+import com.jitrace.chain.gateway.BatchOutcome;
+import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.Operators;
+import com.jitrace.chain.signing.OperatorSet;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
 import com.jitrace.rules.TestSeed;
@@ -57,13 +57,13 @@ class PowerCutIT {
         Random random = new Random(seed);
         for (int cut = 0; cut <= CUTS; cut++) {
             String place = "seed " + seed + ", cut " + cut;
-            try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+            try (ChainNode opened = ChainNode.open(NodeSettings.at(home))) {
                 Node node = opened.node();
                 assertThat(node.head().haltReason()).as(place).isEmpty();
                 acknowledged.forEach((batchId, index) -> assertThat(node.outcome(batchId))
                         .as(place)
                         .isInstanceOfSatisfying(
-                                Outcome.Final.class,
+                                BatchOutcome.Final.class,
                                 f -> assertThat(f.firstIndex()).isEqualTo(index)));
                 record(node, "round " + cut, 1 + random.nextInt(ENTRIES_MAX), place);
                 copy(home.resolve("chain/ratis"), home.resolve("running"));
@@ -78,19 +78,19 @@ class PowerCutIT {
         SecretKey operator = SeedFile.read(home.resolve("operators/op1.seed"));
         List<Statement> entries = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            entries.add(
-                    Operators.sign(party(round + " party " + i), node.genesis().chainId(), "op1", operator));
+            entries.add(OperatorSet.sign(
+                    party(round + " party " + i), node.genesis().chainId(), "op1", operator));
         }
         String author = round + " party 0";
         SignedBatch batch = new BatchSigner(node.genesis().chainId(), id(author), id(author + " key"), key(author))
                 .sign(id("nonce " + author), System.currentTimeMillis() + 300_000, entries);
-        assertThat(node.submit(batch)).as(place).isInstanceOf(Submission.Accepted.class);
+        assertThat(node.submit(batch)).as(place).isInstanceOf(BatchSubmissionResult.Accepted.class);
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(FINAL_MILLIS_MAX);
-        while (!(node.outcome(batch.batchId()) instanceof Outcome.Final) && System.nanoTime() < end) {
+        while (!(node.outcome(batch.batchId()) instanceof BatchOutcome.Final) && System.nanoTime() < end) {
             node.awaitBlockAfter(node.head().height(), 20);
         }
-        assertThat(node.outcome(batch.batchId())).as(place).isInstanceOf(Outcome.Final.class);
-        acknowledged.put(batch.batchId(), ((Outcome.Final) node.outcome(batch.batchId())).firstIndex());
+        assertThat(node.outcome(batch.batchId())).as(place).isInstanceOf(BatchOutcome.Final.class);
+        acknowledged.put(batch.batchId(), ((BatchOutcome.Final) node.outcome(batch.batchId())).firstIndex());
     }
 
     /** Copies files that are in use: Raft may rename or delete one meanwhile. */

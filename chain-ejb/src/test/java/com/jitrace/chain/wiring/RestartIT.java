@@ -6,12 +6,12 @@ import static com.jitrace.chain.ledger.World.party;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import com.jitrace.chain.gateway.Head;
-import com.jitrace.chain.gateway.Outcome;
-import com.jitrace.chain.gateway.Submission;
+import com.jitrace.chain.gateway.BatchOutcome;
+import com.jitrace.chain.gateway.BatchSubmissionResult;
+import com.jitrace.chain.gateway.ChainHead;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.Operators;
+import com.jitrace.chain.signing.OperatorSet;
 import com.jitrace.chain.signing.SignedBatch;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,16 +38,16 @@ class RestartIT {
                 .sign(
                         id("nonce " + name),
                         System.currentTimeMillis() + 300_000,
-                        List.of(Operators.sign(party(name), node.genesis().chainId(), "op1", operator)));
+                        List.of(OperatorSet.sign(party(name), node.genesis().chainId(), "op1", operator)));
     }
 
-    private static Outcome.Final finalPlace(Node node, SignedBatch batch) throws InterruptedException {
-        assertThat(node.submit(batch)).isInstanceOf(Submission.Accepted.class);
+    private static BatchOutcome.Final finalPlace(Node node, SignedBatch batch) throws InterruptedException {
+        assertThat(node.submit(batch)).isInstanceOf(BatchSubmissionResult.Accepted.class);
         long end = System.nanoTime() + WAIT_MILLIS_MAX * 1_000_000;
-        while (!(node.outcome(batch.batchId()) instanceof Outcome.Final) && System.nanoTime() < end) {
+        while (!(node.outcome(batch.batchId()) instanceof BatchOutcome.Final) && System.nanoTime() < end) {
             node.awaitBlockAfter(node.head().height(), 50);
         }
-        return (Outcome.Final) node.outcome(batch.batchId());
+        return (BatchOutcome.Final) node.outcome(batch.batchId());
     }
 
     private static void delete(Path folder) throws IOException {
@@ -59,8 +59,8 @@ class RestartIT {
     }
 
     /** Creates a chain with one batch, and returns its head. */
-    private Head begun() throws Exception {
-        try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+    private ChainHead begun() throws Exception {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(home))) {
             finalPlace(opened.node(), introduction(opened.node(), "brand"));
             return opened.node().head();
         }
@@ -68,8 +68,8 @@ class RestartIT {
 
     @Test
     void aStoppedNodeGoesOnWhereItWas() throws Exception {
-        Head before = begun();
-        try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+        ChainHead before = begun();
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(home))) {
             Node node = opened.node();
             assertThat(node.head()).isEqualTo(before);
             assertThat(finalPlace(node, introduction(node, "shop")).height()).isGreaterThan(before.height());
@@ -78,10 +78,10 @@ class RestartIT {
 
     @Test
     void aLostStateIsReplayedFromTheSegments() throws Exception {
-        Head before = begun();
+        ChainHead before = begun();
         delete(home.resolve("chain/state"));
         delete(home.resolve("chain/ratis"));
-        try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(home))) {
             Node node = opened.node();
             assertThat(node.head()).isEqualTo(before);
             assertThat(node.state("party." + id("brand")).value()).isPresent();
@@ -95,23 +95,23 @@ class RestartIT {
         Path segment = home.resolve("chain/segments/0000000000000001.log");
         byte[] bytes = Files.readAllBytes(segment);
         Files.write(segment, Arrays.copyOf(bytes, bytes.length - 1));
-        try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(home))) {
             Node node = opened.node();
             assertThat(node.head().haltReason())
                     .hasValueSatisfying(why -> assertThat(why).contains("was signed"));
-            assertThat(node.submit(introduction(node, "shop"))).isInstanceOf(Submission.Busy.class);
+            assertThat(node.submit(introduction(node, "shop"))).isInstanceOf(BatchSubmissionResult.Busy.class);
         }
         assertThat(Files.size(segment)).isEqualTo(bytes.length - 1);
     }
 
     @Test
     void aBlockThatWasSignedButNotCertifiedIsCertifiedWithTheSameText() throws Exception {
-        Head before = begun();
+        ChainHead before = begun();
         Path certificates = home.resolve("chain/certificates/0000000000000001.log");
         byte[] bytes = Files.readAllBytes(certificates);
         Files.write(certificates, Arrays.copyOf(bytes, bytes.length - 1));
         delete(home.resolve("chain/state"));
-        try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(home))) {
             assertThat(opened.node().head()).isEqualTo(before);
         }
         assertThat(Files.readAllBytes(certificates)).isEqualTo(bytes);
@@ -120,7 +120,7 @@ class RestartIT {
     /** The first start was killed: the Raft folder exists without Raft's metadata. */
     @Test
     void aHalfMadeRaftFolderIsNoObstacle() throws Exception {
-        Head before = begun();
+        ChainHead before = begun();
         Path ratis = home.resolve("chain/ratis");
         List<Path> groups;
         try (Stream<Path> all = Files.list(ratis)) {
@@ -128,7 +128,7 @@ class RestartIT {
         }
         delete(ratis);
         Files.createDirectories(groups.get(0).resolve("current"));
-        try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(home))) {
             finalPlace(opened.node(), introduction(opened.node(), "shop"));
             assertThat(opened.node().head().height()).isGreaterThan(before.height());
         }
@@ -136,18 +136,18 @@ class RestartIT {
 
     @Test
     void twoNodesDoNotShareAFolder() throws Exception {
-        try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+        try (ChainNode opened = ChainNode.open(NodeSettings.at(home))) {
             assertThat(opened.node().head().haltReason()).isEmpty();
             assertThatExceptionOfType(IOException.class)
-                    .isThrownBy(() -> ChainNode.open(Settings.at(home)).close());
+                    .isThrownBy(() -> ChainNode.open(NodeSettings.at(home)).close());
         }
     }
 
     @Test
     void withoutPermissionNoChainIsCreated() {
         assertThatExceptionOfType(IOException.class)
-                .isThrownBy(() ->
-                        ChainNode.open(new Settings(home, "x.example/y", false)).close())
+                .isThrownBy(() -> ChainNode.open(new NodeSettings(home, "x.example/y", false))
+                        .close())
                 .withMessageContaining("not allowed");
     }
 

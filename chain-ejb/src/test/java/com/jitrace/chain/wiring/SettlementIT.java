@@ -2,24 +2,24 @@ package com.jitrace.chain.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.adapter.http.LoneServer;
-import com.jitrace.chain.adapter.http.ReadInterface;
+import com.jitrace.chain.adapter.http.ChainHttpApi;
+import com.jitrace.chain.adapter.http.StandaloneHttpServer;
 import com.jitrace.chain.block.BlockBuilder;
-import com.jitrace.chain.block.Tip;
+import com.jitrace.chain.block.ChainTip;
 import com.jitrace.chain.checkpoint.ValidatorSet;
-import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.cli.Main;
 import com.jitrace.chain.epoch.EpochDocument;
-import com.jitrace.chain.ledger.InForce;
+import com.jitrace.chain.ledger.ActiveValidators;
 import com.jitrace.chain.ledger.Ledger;
-import com.jitrace.chain.node.Archive;
-import com.jitrace.chain.node.Blocks;
+import com.jitrace.chain.node.BlockStore;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.node.SteppedNode;
+import com.jitrace.chain.node.StoredChain;
 import com.jitrace.chain.node.peer.PeerMessage;
 import com.jitrace.chain.node.peer.Peers;
-import com.jitrace.chain.node.propose.Ordering;
-import com.jitrace.chain.signing.OpenedBatch;
+import com.jitrace.chain.node.propose.BlockOrdering;
+import com.jitrace.chain.signing.ParsedBatch;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -50,7 +50,7 @@ class SettlementIT {
     Path folder;
 
     /** Delivers one block to a single validator, as a Byzantine leader could, and lets the other nodes claim that they know of no other block. */
-    private static final class OneOrder implements Ordering, Peers {
+    private static final class OneOrder implements BlockOrdering, Peers {
         private final List<String> others;
 
         private OneOrder(List<String> others) {
@@ -188,16 +188,17 @@ class SettlementIT {
 
     /** Makes the last two validators vote for one block and the first two for another. Returns false if an uncertified block exists already. */
     private static boolean split(Four four) throws IOException {
-        List<StoppedNode> nodes = new ArrayList<>();
+        List<StoppedNodeFolder> nodes = new ArrayList<>();
         try {
             for (Four.Member member : four.members) {
-                nodes.add(StoppedNode.open(member.home));
+                nodes.add(StoppedNodeFolder.open(member.home));
             }
-            List<Archive> archives = nodes.stream().map(StoppedNode::archive).toList();
+            List<StoredChain> archives =
+                    nodes.stream().map(StoppedNodeFolder::archive).toList();
             if (archives.stream().anyMatch(a -> a.blocks().height() > a.blocks().certified())) {
                 return false;
             }
-            Archive highest = archives.stream()
+            StoredChain highest = archives.stream()
                     .max(Comparator.comparingLong(a -> a.blocks().certified()))
                     .orElseThrow();
             List<PeerMessage.Certified> blocks = new ArrayList<>();
@@ -206,9 +207,9 @@ class SettlementIT {
                         highest.blocks().body(height), highest.blocks().certificate(height)));
             }
             List<OneOrder> orders = new ArrayList<>();
-            for (Archive archive : archives) {
+            for (StoredChain archive : archives) {
                 OneOrder order = new OneOrder(archive.genesis().validators().stream()
-                        .map(Vkey::name)
+                        .map(VerificationKey::name)
                         .filter(name -> !name.equals(archive.identity().name()))
                         .toList());
                 SteppedNode node = SteppedNode.start(new Node.Parts(
@@ -232,7 +233,7 @@ class SettlementIT {
                 order.consumer.ordered(1, body);
                 order.others.forEach(
                         other -> order.listener.heard(other, PeerMessage.Received.of(1, blocks.size() + 1L, body)));
-                Blocks its = archives.get(at).blocks();
+                BlockStore its = archives.get(at).blocks();
                 assertThat(its.height())
                         .as("v" + (at + 1) + " voted for its block")
                         .isEqualTo(blocks.size() + 1);
@@ -240,16 +241,16 @@ class SettlementIT {
             }
             return true;
         } finally {
-            for (StoppedNode node : nodes) {
+            for (StoppedNodeFolder node : nodes) {
                 node.close();
             }
         }
     }
 
-    private static byte[] block(Archive archive, long later) {
-        Tip tip = archive.state().tip().orElseThrow();
-        Ledger ledger = new Ledger(OpenedBatch::signedBy);
-        InForce named = ledger.named(archive.state().state(), tip.height() + 1);
+    private static byte[] block(StoredChain archive, long later) {
+        ChainTip tip = archive.state().tip().orElseThrow();
+        Ledger ledger = new Ledger(ParsedBatch::signedBy);
+        ActiveValidators named = ledger.named(archive.state().state(), tip.height() + 1);
         return new BlockBuilder(ledger, tip, archive.state().state(), System.currentTimeMillis() + later)
                 .close(
                         named.epoch(),
@@ -261,8 +262,8 @@ class SettlementIT {
     /** A running node serves the document, and a verification over HTTP applies it. */
     private void served(Four four, EpochDocument document) throws Exception {
         Path words = folder.resolve("served");
-        try (ChainNode opened = ChainNode.open(new Settings(four.members.get(2).home, "four.test/jitrace", false));
-                LoneServer server = new LoneServer(new ReadInterface(opened.node()), 0)) {
+        try (ChainNode opened = ChainNode.open(new NodeSettings(four.members.get(2).home, "four.test/jitrace", false));
+                StandaloneHttpServer server = new StandaloneHttpServer(new ChainHttpApi(opened.node()), 0)) {
             assertThat(opened.node().head().haltReason()).isEmpty();
             ValidatorSet set = opened.node().epochs().newest().orElseThrow().set();
             assertThat(set).isEqualTo(document.set());

@@ -66,10 +66,12 @@ class TlsIT {
     private static Map<String, String> secure(Four four) throws IOException {
         Map<String, String> certificates = new TreeMap<>();
         for (Four.Member member : four.members) {
-            certificates.put(Network.read(member.home.resolve("chain")).self(), NewMember.certificate(member.home));
+            certificates.put(
+                    NetworkAddresses.read(member.home.resolve("chain")).self(),
+                    MemberFolderCreator.certificate(member.home));
         }
         for (Four.Member member : four.members) {
-            NewMember.secure(member.home, certificates);
+            MemberFolderCreator.secure(member.home, certificates);
         }
         return certificates;
     }
@@ -84,7 +86,8 @@ class TlsIT {
             four.startAll();
             four.nextFinal();
 
-            Network network = Network.read(four.members.get(0).home.resolve("chain"));
+            NetworkAddresses network =
+                    NetworkAddresses.read(four.members.get(0).home.resolve("chain"));
             String chainId = four.genesis.chainId();
             String second = network.nodes().get(1).name();
             for (int port : new int[] {network.here().peer(), network.here().order()}) {
@@ -146,21 +149,24 @@ class TlsIT {
             Path home = four.members.get(0).home;
             String second = four.genesis.validators().get(1).name();
             assertThatIllegalArgumentException()
-                    .isThrownBy(() -> NewMember.tell(home, second, "192.0.2.7", 9_001, 9_002, Optional.empty()))
+                    .isThrownBy(
+                            () -> MemberFolderCreator.tell(home, second, "192.0.2.7", 9_001, 9_002, Optional.empty()))
                     .withMessageContaining(second + " at 192.0.2.7 has no certificate");
             String one = NodeCertificate.make(second, Instant.now()).text();
             assertThatIllegalArgumentException()
-                    .isThrownBy(() -> NewMember.tell(home, second, "127.0.0.1", 9_001, 9_002, Optional.of(one)))
+                    .isThrownBy(
+                            () -> MemberFolderCreator.tell(home, second, "127.0.0.1", 9_001, 9_002, Optional.of(one)))
                     .withMessageContaining("has no certificate");
             secure(four);
-            NewMember.tell(home, second, "192.0.2.7", 9_001, 9_002, Optional.empty());
-            assertThat(Network.read(home.resolve("chain")).orderAddresses()).containsEntry(second, "192.0.2.7:9001");
+            MemberFolderCreator.tell(home, second, "192.0.2.7", 9_001, 9_002, Optional.empty());
+            assertThat(NetworkAddresses.read(home.resolve("chain")).orderAddresses())
+                    .containsEntry(second, "192.0.2.7:9001");
             // the node's certificate differs from the one that the network names
             Files.write(
                     home.resolve("chain/keys/tls.pem"),
                     NodeCertificate.make("v1", Instant.now()).pem());
             assertThatIOException()
-                    .isThrownBy(() -> ChainNode.open(new Settings(home, "four.test/jitrace", false)))
+                    .isThrownBy(() -> ChainNode.open(new NodeSettings(home, "four.test/jitrace", false)))
                     .withMessageContaining("names another certificate");
         }
     }

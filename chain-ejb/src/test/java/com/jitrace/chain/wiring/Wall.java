@@ -32,16 +32,16 @@ final class Wall implements AutoCloseable {
         this.four = four;
         int n = four.members.size();
         this.parted = new boolean[n][n];
-        Network real = Network.read(four.members.get(0).home.resolve("chain"));
-        List<Network.Place> seen = new ArrayList<>();
+        NetworkAddresses real = NetworkAddresses.read(four.members.get(0).home.resolve("chain"));
+        List<NetworkAddresses.Place> seen = new ArrayList<>();
         for (int to = 0; to < n; to++) {
-            Network.Place place = real.nodes().get(to);
-            seen.add(new Network.Place(place.name(), door(to, place.order()), door(to, place.peer())));
+            NetworkAddresses.Place place = real.nodes().get(to);
+            seen.add(new NetworkAddresses.Place(place.name(), door(to, place.order()), door(to, place.peer())));
         }
         for (int self = 0; self < n; self++) {
-            List<Network.Place> places = new ArrayList<>(seen);
+            List<NetworkAddresses.Place> places = new ArrayList<>(seen);
             places.set(self, real.nodes().get(self));
-            new Network(real.nodes().get(self).name(), places)
+            new NetworkAddresses(real.nodes().get(self).name(), places)
                     .write(four.members.get(self).home.resolve("chain"));
         }
     }

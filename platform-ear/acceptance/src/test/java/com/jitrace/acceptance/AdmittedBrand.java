@@ -2,7 +2,7 @@ package com.jitrace.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -107,7 +107,7 @@ public final class AdmittedBrand {
                                 "/api/v1/organisations/" + team.id() + "/partners",
                                 "{\"partner\":\"" + partner.id() + "\"}"));
         Client administrator = team.client("brand-admin");
-        assertThat(Deadline.await(
+        assertThat(DeadlinePoller.await(
                         KNOWN_WITHIN,
                         () -> administrator.text("/api/v1/partners").contains(partner.name())))
                 .as("%s knows %s", team.name(), partner.name())

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.launcher.home.DataFolder;
-import com.jitrace.launcher.process.Deadline;
-import com.jitrace.launcher.process.PortHolder;
+import com.jitrace.launcher.process.DeadlinePoller;
+import com.jitrace.launcher.process.PortOwnerFinder;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
@@ -65,7 +65,7 @@ class ArchiveIT {
         if (ROOT) {
             run("chown", NOBODY + ":" + NOBODY, home.toString());
         }
-        port = PortHolder.choose("127.0.0.1", 0);
+        port = PortOwnerFinder.choose("127.0.0.1", 0);
     }
 
     private static Path archive() throws IOException {
@@ -182,7 +182,7 @@ class ArchiveIT {
         Path output = place.resolve("start.out");
         ServerStarts.count();
         Process started = process(output, "start", "JITRACE_BASE_URL=http://trace.example.com");
-        Deadline.await(READY_WITHIN, () -> {
+        DeadlinePoller.await(READY_WITHIN, () -> {
             askAsABalancerDoes();
             return !started.isAlive() || text(output).contains("ready after");
         });

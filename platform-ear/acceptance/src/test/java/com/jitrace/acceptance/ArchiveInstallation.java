@@ -3,8 +3,8 @@ package com.jitrace.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.jitrace.launcher.process.Deadline;
-import com.jitrace.launcher.process.PortHolder;
+import com.jitrace.launcher.process.DeadlinePoller;
+import com.jitrace.launcher.process.PortOwnerFinder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -28,8 +28,8 @@ final class ArchiveInstallation implements AutoCloseable {
     private final Path disk = Files.createDirectory(place.resolve("disk"));
     private final Path home = disk.resolve("data");
     private final Path backups = Files.createDirectory(place.resolve("backups"));
-    private final int port = PortHolder.choose(HOST, 0);
-    private final String monitoring = HOST + ":" + PortHolder.choose(HOST, 0);
+    private final int port = PortOwnerFinder.choose(HOST, 0);
+    private final String monitoring = HOST + ":" + PortOwnerFinder.choose(HOST, 0);
     private final Set<Long> frozen = new HashSet<>();
     private Path program = unpack("old");
     private Optional<Process> launcher = Optional.empty();
@@ -61,7 +61,8 @@ final class ArchiveInstallation implements AutoCloseable {
                 .redirectOutput(output.toFile())
                 .start();
         launcher = Optional.of(process);
-        Deadline.await(READY_WITHIN, () -> !process.isAlive() || text(output).contains("ready after"));
+        DeadlinePoller.await(
+                READY_WITHIN, () -> !process.isAlive() || text(output).contains("ready after"));
         assertThat(text(output)).contains("ready after");
         text(output).lines().filter(line -> line.contains("ready after")).forEach(System.out::println);
     }

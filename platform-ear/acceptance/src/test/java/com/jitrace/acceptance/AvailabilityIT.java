@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.browser.Nginx;
 import com.jitrace.chain.wiring.ChainNode;
-import com.jitrace.chain.wiring.NewMember;
-import com.jitrace.chain.wiring.Settings;
+import com.jitrace.chain.wiring.MemberFolderCreator;
+import com.jitrace.chain.wiring.NodeSettings;
 import com.jitrace.launcher.home.DataFolder;
-import com.jitrace.launcher.process.Deadline;
-import com.jitrace.launcher.process.PortHolder;
+import com.jitrace.launcher.process.DeadlinePoller;
+import com.jitrace.launcher.process.PortOwnerFinder;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.io.StringReader;
@@ -36,7 +36,7 @@ class AvailabilityIT {
     private static final int RECALL_MILLIS_MAX = 1_000;
 
     private final Path war = Running.root().resolve("platform-ear/micro/target/jitrace-upgraded");
-    private final int port = PortHolder.choose(HOST, 0);
+    private final int port = PortOwnerFinder.choose(HOST, 0);
     private final String url = "http://" + HOST + ":" + port;
     private final Map<String, String> settings = new HashMap<>();
     private long readinessMillis;
@@ -113,7 +113,7 @@ class AvailabilityIT {
         brand.postApproved("/api/v1/recalls", """
         {"batch":"%s","first":%d,"last":%2$d,"reason":"It may burst","remedy":"Bring it back"}""".formatted(code.substring(0, 5), index));
         long begun = System.nanoTime();
-        assertThat(Deadline.await(
+        assertThat(DeadlinePoller.await(
                         Duration.ofMinutes(1), () -> Web.get(verdict).body().contains("\"state\":\"RECALLED\"")))
                 .isTrue();
         recallMillis = Duration.ofNanos(System.nanoTime() - begun).toMillis();
@@ -153,7 +153,7 @@ class AvailabilityIT {
 
     private static void judge(SteadyTrade trade, Client brand) {
         for (String code : trade.sold()) {
-            assertThat(Deadline.await(
+            assertThat(DeadlinePoller.await(
                             Duration.ofMinutes(3),
                             () -> brand.get("/api/v1/items/00000000000000/" + code)
                                     .asJsonObject()
@@ -187,12 +187,12 @@ class AvailabilityIT {
     }
 
     private static void joinChain(WebNode first, WebNode second) throws IOException {
-        ChainNode.open(Settings.read(
+        ChainNode.open(NodeSettings.read(
                         new Properties(),
                         Map.of("JITRACE_HOME", first.home.toString(), "JITRACE_CHAIN_OPERATORS", "2")))
                 .close();
-        NewMember.Joined joined = NewMember.join(second.home, first.home);
-        NewMember.tell(first.home, joined.vkey().name(), joined.order(), joined.peer());
+        MemberFolderCreator.Joined joined = MemberFolderCreator.join(second.home, first.home);
+        MemberFolderCreator.tell(first.home, joined.vkey().name(), joined.order(), joined.peer());
     }
 
     private static String run(String... command) throws IOException {
@@ -204,7 +204,7 @@ class AvailabilityIT {
 
     private final class WebNode implements AutoCloseable {
         private final Path home;
-        private final int port = PortHolder.choose(HOST, 0);
+        private final int port = PortOwnerFinder.choose(HOST, 0);
         private Optional<LauncherProcess> running = Optional.empty();
 
         WebNode() throws IOException {
@@ -223,7 +223,7 @@ class AvailabilityIT {
         }
 
         JsonObject awaitDemo() {
-            Deadline.await(
+            DeadlinePoller.await(
                     Duration.ofMinutes(10),
                     () -> Web.get(url() + "/demo").body().contains("RECALLED"));
             return Client.demo(url());

@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import com.jitrace.acceptance.browser.ChromiumFinder;
 import com.jitrace.acceptance.browser.ProofPanel;
 import com.jitrace.acceptance.browser.RestoreWalk;
-import com.jitrace.launcher.Platform;
-import com.jitrace.launcher.backup.AccessFile;
+import com.jitrace.launcher.RunningPlatform;
+import com.jitrace.launcher.backup.BackupAccessFile;
 import com.jitrace.launcher.backup.BackupCommands;
-import com.jitrace.launcher.home.Secrets;
-import com.jitrace.launcher.process.Deadline;
-import com.jitrace.launcher.process.PortHolder;
-import com.jitrace.launcher.settings.Settings;
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.home.SecretFiles;
+import com.jitrace.launcher.process.DeadlinePoller;
+import com.jitrace.launcher.process.PortOwnerFinder;
+import com.jitrace.launcher.settings.LauncherSettings;
+import com.jitrace.launcher.trouble.StartFailedException;
 import com.jitrace.rules.TestSize;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
@@ -52,10 +52,10 @@ class BackupIT {
     private final List<String> said = new ArrayList<>();
     private final Queue<String> accepted = new ConcurrentLinkedQueue<>();
 
-    private static Settings settings(Path home) {
+    private static LauncherSettings settings(Path home) {
         Map<String, String> all = Map.of(
                 "JITRACE_ROOT", Running.root().toString(), "JITRACE_HOME", home.toString(), "JITRACE_DEMO", "true");
-        return Settings.from(name -> all.getOrDefault(name, ""));
+        return LauncherSettings.from(name -> all.getOrDefault(name, ""));
     }
 
     private void say(String line) {
@@ -76,7 +76,7 @@ class BackupIT {
         EndedRights rights;
         String lostSale;
         LaterTrade later;
-        int monitors = PortHolder.choose("127.0.0.1", 0);
+        int monitors = PortOwnerFinder.choose("127.0.0.1", 0);
         try (DemoSite site = DemoSite.start(
                 lost,
                 Map.of("JITRACE_BACKUP_FOLDER", folder.toString(), "JITRACE_MONITORING", "127.0.0.1:" + monitors))) {
@@ -100,14 +100,14 @@ class BackupIT {
         }
 
         Path home = restore(file, lost);
-        Secrets.replaceKey(home.resolve("keys/kek"));
+        SecretFiles.replaceKey(home.resolve("keys/kek"));
         try (DemoSite site = DemoSite.start(home, Map.of())) {
             later.stands(site);
             assertThat(home.resolve("keys/kek.previous")).doesNotExist();
             assertThat(EndedRights.status(site, site.apiKey("brand-admin")))
                     .as("suspended")
                     .isEqualTo(401);
-            assertThat(Deadline.await(
+            assertThat(DeadlinePoller.await(
                             Duration.ofMinutes(2),
                             () -> item(Client.withKey(site, ""), recalled)
                                     .getString("state")
@@ -155,7 +155,8 @@ class BackupIT {
     }
 
     private static void theScheduledBackupIsMeasured(Path home, int port) throws IOException {
-        boolean made = Deadline.await(Duration.ofMinutes(10), () -> Files.exists(home.resolve("run/last-backup")));
+        boolean made =
+                DeadlinePoller.await(Duration.ofMinutes(10), () -> Files.exists(home.resolve("run/last-backup")));
         Path fault = home.resolve("tmp/backup-fault");
         assertThat(made)
                 .as("a scheduled backup %s", !made && Files.exists(fault) ? Files.readString(fault) : "")
@@ -168,8 +169,8 @@ class BackupIT {
     private static void awaitNextAccessFile(DemoSite site, Path folder) throws SQLException {
         Instant now = Instant.now().plusSeconds(1);
         try (Connection control = site.connect("")) {
-            Path file = AccessFile.in(folder, control).file();
-            assertThat(Deadline.await(
+            Path file = BackupAccessFile.in(folder, control).file();
+            assertThat(DeadlinePoller.await(
                             Duration.ofMinutes(2), () -> momentOf(file).isAfter(now)))
                     .isTrue();
         }
@@ -205,7 +206,8 @@ class BackupIT {
     }
 
     /** The item was sold after the restore, so only the new keys have signed its record. */
-    private static void proofsHoldWithTheNewKeys(Platform platform, Client brand, String[] code) throws Exception {
+    private static void proofsHoldWithTheNewKeys(RunningPlatform platform, Client brand, String[] code)
+            throws Exception {
         Path dossier = Files.move(
                 brand.fetch("/api/v1/trace/pack?of=" + code[2]), platform.home().resolve("item.zip"));
         assertThat(verify(dossier)).isZero();
@@ -230,7 +232,7 @@ class BackupIT {
                         .toString());
             }
         });
-        Deadline.await(Duration.ofMinutes(2), () -> use.isDone() || accepted.size() >= ACCEPTED_BEFORE_MIN);
+        DeadlinePoller.await(Duration.ofMinutes(2), () -> use.isDone() || accepted.size() >= ACCEPTED_BEFORE_MIN);
         List<String> before = List.copyOf(accepted);
         int code = BackupCommands.backup(settings(home), List.of(file.toString()), this::say);
         done.set(true);
@@ -243,7 +245,7 @@ class BackupIT {
     private static void theStartRefusesWithoutTheKey(Path home) throws IOException {
         Path key = home.resolve("keys/kek");
         Path elsewhere = Files.move(key, home.resolveSibling(home.getFileName() + "-kek"));
-        assertThatExceptionOfType(CannotStart.class)
+        assertThatExceptionOfType(StartFailedException.class)
                 .isThrownBy(() -> Running.start(home, DEMO).close())
                 .withMessageContaining("The key-encryption key " + key + " is missing, and the database has");
         assertThat(key).doesNotExist();

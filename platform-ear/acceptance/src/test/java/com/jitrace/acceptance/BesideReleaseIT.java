@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.acceptance.load.Question;
 import com.jitrace.acceptance.load.Tills;
 import com.jitrace.launcher.home.DataFolder;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import com.jitrace.rules.Ratio;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -140,7 +140,7 @@ class BesideReleaseIT {
     }
 
     private static void await(String what, BooleanSupplier made) {
-        assertThat(Deadline.await(MADE_WITHIN, made)).as(what).isTrue();
+        assertThat(DeadlinePoller.await(MADE_WITHIN, made)).as(what).isTrue();
     }
 
     private static boolean hasProcess(Path home, String name) {

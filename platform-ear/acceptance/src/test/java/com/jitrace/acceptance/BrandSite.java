@@ -1,6 +1,6 @@
 package com.jitrace.acceptance;
 
-import com.jitrace.launcher.Platform;
+import com.jitrace.launcher.RunningPlatform;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -11,7 +11,7 @@ import java.sql.SQLException;
  * brand-admin-2, brand-user, brand-clerk and auditor; the partner's distributor, supplier and clerk.
  */
 public interface BrandSite extends OperatedSite {
-    Platform started();
+    RunningPlatform started();
 
     String user(String role);
 

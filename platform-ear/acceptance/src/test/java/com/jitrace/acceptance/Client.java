@@ -2,7 +2,7 @@ package com.jitrace.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import jakarta.json.Json;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
@@ -81,7 +81,7 @@ final class Client {
     /** The demo's file, once it has items. */
     static JsonObject demo(String url) {
         JsonObject[] found = {JsonObject.EMPTY_JSON_OBJECT};
-        Deadline.await(Duration.ofSeconds(180), () -> {
+        DeadlinePoller.await(Duration.ofSeconds(180), () -> {
             HttpResponse<String> answer = Web.get(url + "/demo");
             if (answer.statusCode() != 200) {
                 return false;
@@ -155,7 +155,7 @@ final class Client {
     /** Waits for the end of a job. */
     JsonObject job(String id) {
         JsonObject[] last = {JsonObject.EMPTY_JSON_OBJECT};
-        Deadline.await(JOB_WITHIN, () -> {
+        DeadlinePoller.await(JOB_WITHIN, () -> {
             last[0] = (JsonObject) get("/api/v1/jobs/" + id);
             return !OPEN.contains(last[0].getString("state"));
         });
@@ -266,7 +266,7 @@ final class Client {
     /** Waits until the submission is final or refused. */
     JsonObject outcome(String submission) {
         JsonObject[] last = {JsonObject.EMPTY_JSON_OBJECT};
-        Deadline.await(FINAL_WITHIN, () -> {
+        DeadlinePoller.await(FINAL_WITHIN, () -> {
             last[0] = (JsonObject) get("/api/v1/submissions/" + submission);
             return !last[0].getString("state").equals("WAITING");
         });

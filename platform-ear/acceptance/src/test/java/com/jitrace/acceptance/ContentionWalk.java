@@ -2,7 +2,7 @@ package com.jitrace.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import com.jitrace.rules.TestSize;
 import jakarta.json.JsonObject;
 import java.sql.Connection;
@@ -54,7 +54,7 @@ public record ContentionWalk(FreshBrand site) {
             locking.setAutoCommit(false);
             statement.execute("SELECT * FROM rm_run WHERE ref = '" + sold.batch() + "' FOR UPDATE");
             sales = trade.sellEverySecond(codes);
-            assertThat(Deadline.await(Duration.ofMinutes(2), () -> keepsSomebodyWaiting(statement)))
+            assertThat(DeadlinePoller.await(Duration.ofMinutes(2), () -> keepsSomebodyWaiting(statement)))
                     .as("the sale is being projected")
                     .isTrue();
             trade.partnerReceives(parcel);

@@ -2,7 +2,7 @@ package com.jitrace.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import java.time.Duration;
 import java.util.List;
 
@@ -35,7 +35,7 @@ public record DemoPartsWalk(SharedSite site) {
 
     /** These brands are seeded last, while other tests run. */
     public void theCellMakersNoticeReachesTheBikeMaker() {
-        assertThat(Deadline.await(
+        assertThat(DeadlinePoller.await(
                         Duration.ofMinutes(8),
                         () -> !site.parts("WITH_BAD_CELLS").isEmpty()
                                 && Client.of(site.url(), "bikes-admin")

@@ -1,6 +1,6 @@
 package com.jitrace.acceptance;
 
-import com.jitrace.launcher.Platform;
+import com.jitrace.launcher.RunningPlatform;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,10 +15,10 @@ import java.util.Map;
 public final class DemoSite implements BrandSite, AutoCloseable {
     static final String DISTRIBUTOR = "Nordlicht Handel";
 
-    private final Platform platform;
+    private final RunningPlatform platform;
     private final JsonObject demo;
 
-    private DemoSite(Platform platform) {
+    private DemoSite(RunningPlatform platform) {
         this.platform = platform;
         this.demo = Client.demo(platform.url());
     }
@@ -45,7 +45,7 @@ public final class DemoSite implements BrandSite, AutoCloseable {
     }
 
     @Override
-    public Platform started() {
+    public RunningPlatform started() {
         return platform;
     }
 

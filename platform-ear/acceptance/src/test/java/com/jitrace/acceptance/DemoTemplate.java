@@ -2,9 +2,9 @@ package com.jitrace.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.launcher.Platform;
+import com.jitrace.launcher.RunningPlatform;
 import com.jitrace.launcher.home.DataFolder;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -26,7 +26,7 @@ final class DemoTemplate {
     private DemoTemplate() {}
 
     /** @param start starts the product with demo data in this folder */
-    static void copyTo(Path home, Function<Path, Platform> start) throws IOException {
+    static void copyTo(Path home, Function<Path, RunningPlatform> start) throws IOException {
         Path parent = Files.createDirectories(Running.root().resolve("work/t"));
         try (FileChannel lock = FileChannel.open(
                         parent.resolve("demo.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -57,16 +57,17 @@ final class DemoTemplate {
         }
     }
 
-    private static Path seed(Path home, Function<Path, Platform> start) throws IOException {
-        try (Platform platform = start.apply(home)) {
+    private static Path seed(Path home, Function<Path, RunningPlatform> start) throws IOException {
+        try (RunningPlatform platform = start.apply(home)) {
             Path demo = home.resolve("demo.json");
-            boolean seeded = Deadline.await(SEEDED_WITHIN, () -> read(demo).contains("\"apiKeys\":[{"));
+            boolean seeded =
+                    DeadlinePoller.await(SEEDED_WITHIN, () -> read(demo).contains("\"apiKeys\":[{"));
             if (!seeded) {
                 throw new IOException("no demo data after " + SEEDED_WITHIN + " at " + platform.url());
             }
             Files.writeString(demo, read(demo).replace(platform.url(), "http://template"));
             // The archive of the server's classes shortens each later start, and no other test lasts until it is made.
-            Deadline.await(
+            DeadlinePoller.await(
                     SEEDED_WITHIN, () -> !read(home.resolve("run/processes")).contains("classes "));
         }
         for (String own : new String[] {"run", "tmp", "log"}) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.launcher.database.EmbeddedDatabase;
 import com.jitrace.launcher.home.DataFolder;
-import com.jitrace.launcher.process.Deadline;
-import com.jitrace.launcher.process.PortHolder;
+import com.jitrace.launcher.process.DeadlinePoller;
+import com.jitrace.launcher.process.PortOwnerFinder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,8 +31,8 @@ class EarIT {
         Path domains = home.resolve("domains");
         try (DataFolder folder = DataFolder.open(home, line -> {});
                 EmbeddedDatabase database = EmbeddedDatabase.start(folder)) {
-            int admin = PortHolder.choose("127.0.0.1", 0);
-            int http = PortHolder.choose("127.0.0.1", 0);
+            int admin = PortOwnerFinder.choose("127.0.0.1", 0);
+            int http = PortOwnerFinder.choose("127.0.0.1", 0);
             Asadmin asadmin = new Asadmin(admin, domains, environment(folder, database, http));
             asadmin.local(
                     "create-domain",
@@ -55,7 +55,7 @@ class EarIT {
                 System.out.println("ear: deployed in " + (System.nanoTime() - begun) / 1_000_000 + " ms");
                 assertThat(asadmin.remote("list-applications")).contains(DOMAIN).contains("ear");
                 String base = "http://127.0.0.1:" + http;
-                Deadline.await(
+                DeadlinePoller.await(
                         READY_WITHIN, () -> Web.get(base + "/health/ready").statusCode() == 200);
                 assertThat(Web.get(base + "/health/ready").body())
                         .contains("\"status\":\"UP\"")
@@ -78,14 +78,14 @@ class EarIT {
     }
 
     private static String otherPorts() {
-        return "http.ssl.port=" + PortHolder.choose("127.0.0.1", 0)
-                + ":jms.port=" + PortHolder.choose("127.0.0.1", 0)
-                + ":domain.jmxPort=" + PortHolder.choose("127.0.0.1", 0)
-                + ":orb.listener.port=" + PortHolder.choose("127.0.0.1", 0)
-                + ":orb.ssl.port=" + PortHolder.choose("127.0.0.1", 0)
-                + ":orb.mutualauth.port=" + PortHolder.choose("127.0.0.1", 0)
-                + ":osgi.shell.telnet.port=" + PortHolder.choose("127.0.0.1", 0)
-                + ":java.debugger.port=" + PortHolder.choose("127.0.0.1", 0);
+        return "http.ssl.port=" + PortOwnerFinder.choose("127.0.0.1", 0)
+                + ":jms.port=" + PortOwnerFinder.choose("127.0.0.1", 0)
+                + ":domain.jmxPort=" + PortOwnerFinder.choose("127.0.0.1", 0)
+                + ":orb.listener.port=" + PortOwnerFinder.choose("127.0.0.1", 0)
+                + ":orb.ssl.port=" + PortOwnerFinder.choose("127.0.0.1", 0)
+                + ":orb.mutualauth.port=" + PortOwnerFinder.choose("127.0.0.1", 0)
+                + ":osgi.shell.telnet.port=" + PortOwnerFinder.choose("127.0.0.1", 0)
+                + ":java.debugger.port=" + PortOwnerFinder.choose("127.0.0.1", 0);
     }
 
     private static Map<String, String> environment(DataFolder folder, EmbeddedDatabase database, int http) {

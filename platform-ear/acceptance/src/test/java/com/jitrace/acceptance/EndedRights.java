@@ -2,7 +2,7 @@ package com.jitrace.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -66,7 +66,7 @@ final class EndedRights {
                                 "{\"token\":\"%s\",\"password\":\"%s\"}".formatted(invitation, Team.PASSWORD))
                         .statusCode())
                 .isEqualTo(422);
-        assertThat(Deadline.await(
+        assertThat(DeadlinePoller.await(
                         Duration.ofMinutes(2),
                         () -> Client.row(brand.get(AUTHORISATIONS), "id", authorisation)
                                 .getBoolean("revoked")))

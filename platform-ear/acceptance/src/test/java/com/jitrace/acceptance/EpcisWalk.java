@@ -2,7 +2,7 @@ package com.jitrace.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -20,7 +20,7 @@ public record EpcisWalk(FreshBrand site) {
         Client brand = Client.of(site, "brand-admin");
         String job = "/epcis/capture/"
                 + brand.accepted("/epcis/capture", "application/xml", DOCUMENT).getString("captureID");
-        Deadline.await(
+        DeadlinePoller.await(
                 Duration.ofSeconds(60), () -> !brand.get(job).asJsonObject().getBoolean("running"));
         assertThat(brand.get(job).asJsonObject().getBoolean("committed")).isTrue();
 

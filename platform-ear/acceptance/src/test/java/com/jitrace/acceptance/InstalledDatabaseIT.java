@@ -3,7 +3,7 @@ package com.jitrace.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.jitrace.launcher.Platform;
+import com.jitrace.launcher.RunningPlatform;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ class InstalledDatabaseIT {
         Files.writeString(
                 Files.createDirectories(home.resolve("mariadb-11.4.5/bin")).resolve("mariadbd"), "no program");
         // a name of its own keeps the demo from being copied with the packed server's data
-        try (Platform platform =
+        try (RunningPlatform platform =
                 Running.start(home, Map.of("JITRACE_DEMO", "true", "JITRACE_OPERATOR_NAME", "Operators"))) {
             Client brand = Client.of(platform.url(), "brand-admin");
             for (String state : List.of("OPEN", "SOLD", "RECALLED")) {

@@ -2,8 +2,8 @@ package com.jitrace.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.launcher.Platform;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.RunningPlatform;
+import com.jitrace.launcher.process.DeadlinePoller;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,21 +24,21 @@ class InterruptedOrderIT {
     void anOrderGoesOnAfterTheNextStartAndBecomesFinal() throws IOException {
         Path home = Running.newHome("interrupted-order");
         JsonObject ordered;
-        try (Platform platform = Running.start(home, DEMO)) {
+        try (RunningPlatform platform = Running.start(home, DEMO)) {
             grantLicence(platform.url());
             Client admin = Client.of(platform.url(), "brand-admin");
             String product =
                     admin.get("/api/v1/products").asJsonArray().getJsonObject(0).getString("id");
             String order = "{\"product\":\"" + product + "\",\"count\":" + ORDERED + "}";
             // the brand's read model has the licence a moment after the operators'
-            assertThat(Deadline.await(
+            assertThat(DeadlinePoller.await(
                             Duration.ofMinutes(2),
                             () -> admin.tell("/api/v1/batches", order).statusCode() == 202))
                     .isTrue();
             ordered = admin.get("/api/v1/batches").asJsonArray().getJsonObject(0);
             assertThat(ordered.getInt("count")).isEqualTo(ORDERED);
             String job = "/api/v1/jobs/" + ordered.getString("job");
-            assertThat(Deadline.await(
+            assertThat(DeadlinePoller.await(
                             Duration.ofMinutes(2),
                             () -> admin.get(job)
                                     .asJsonObject()
@@ -46,7 +46,7 @@ class InterruptedOrderIT {
                                     .equals("RUNNING")))
                     .isTrue();
         }
-        try (Platform again = Running.start(home, DEMO)) {
+        try (RunningPlatform again = Running.start(home, DEMO)) {
             Client admin = Client.of(again.url(), "brand-admin");
             JsonObject job = admin.job(ordered.getString("job"));
             assertThat(job.getString("state")).as(job.toString()).isEqualTo("DONE");

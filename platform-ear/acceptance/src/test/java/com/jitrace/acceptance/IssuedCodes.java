@@ -2,7 +2,7 @@ package com.jitrace.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -129,7 +129,7 @@ final class IssuedCodes {
     /** In a released version, a read model may follow a moment after another organisation's entry is final. */
     private static JsonObject acceptedSoon(Client client, String path, String body) {
         List<HttpResponse<String>> answers = new ArrayList<>();
-        Deadline.await(SHOWN_WITHIN, () -> {
+        DeadlinePoller.await(SHOWN_WITHIN, () -> {
             answers.add(client.tell(path, body));
             return answers.getLast().statusCode() != UNPROCESSABLE;
         });

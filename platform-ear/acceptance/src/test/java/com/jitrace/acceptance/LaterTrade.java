@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.ownership.OwnerRequest;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Claim;
 import com.jitrace.chain.entry.ItemName;
-import com.jitrace.chain.entry.OwnersWord;
-import com.jitrace.chain.entry.Transfer;
+import com.jitrace.chain.entry.OwnerClaimStatement;
+import com.jitrace.chain.entry.OwnerSignedStatement;
+import com.jitrace.chain.entry.OwnerTransferStatement;
+import com.jitrace.chain.merkle.DomainSeparationTag;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.Tag;
 import com.jitrace.chain.signing.SecretKey;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import jakarta.json.JsonObject;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +41,8 @@ final class LaterTrade {
         claim(HANDED_ON);
         handOn();
         claim(STOLEN);
-        byte[] theft = Tag.OWNER.before(OwnersWord.signed(chain(), OwnersWord.Kind.STOLEN, name(STOLEN), 1));
+        byte[] theft = DomainSeparationTag.OWNER.before(
+                OwnerSignedStatement.signed(chain(), OwnerSignedStatement.Kind.STOLEN, name(STOLEN), 1));
         act(STOLEN, "flags", CanonicalJson.EMPTY.with("act", "stolen").with("sig", sign(key(STOLEN), theft)), 2);
     }
 
@@ -70,7 +71,12 @@ final class LaterTrade {
                 CanonicalJson.EMPTY
                         .with("inner", labels.get(index)[4])
                         .with("k", key)
-                        .with("sig", sign(key(index), Tag.CLAIM.before(Claim.signed(chain(), name(index), key, 0)))),
+                        .with(
+                                "sig",
+                                sign(
+                                        key(index),
+                                        DomainSeparationTag.CLAIM.before(
+                                                OwnerClaimStatement.signed(chain(), name(index), key, 0)))),
                 1);
     }
 
@@ -84,7 +90,8 @@ final class LaterTrade {
                         chain(),
                         name(HANDED_ON),
                         view(HANDED_ON).getJsonObject("owner").getString("entry"));
-        byte[] offer = Tag.OFFER.before(Transfer.Offer.signed(chain(), invite, name(HANDED_ON), end, 1));
+        byte[] offer = DomainSeparationTag.OFFER.before(
+                OwnerTransferStatement.Offer.signed(chain(), invite, name(HANDED_ON), end, 1));
         act(
                 HANDED_ON,
                 "offers",
@@ -95,8 +102,8 @@ final class LaterTrade {
                         .with("offerSig", sign(key(HANDED_ON), offer)),
                 1);
         String taker = buyer.publicKey().base64();
-        byte[] acceptance = Tag.ACCEPT.before(
-                Transfer.Accept.signed(name(HANDED_ON), taker, Hash.over(offer).hex()));
+        byte[] acceptance = DomainSeparationTag.ACCEPT.before(OwnerTransferStatement.Accept.signed(
+                name(HANDED_ON), taker, Hash.over(offer).hex()));
         act(
                 HANDED_ON,
                 "offers/acceptances",
@@ -110,7 +117,7 @@ final class LaterTrade {
 
     private void act(int index, String call, CanonicalJson body, int sequenceAfter) {
         phone.done(path(index) + call, body.toString());
-        assertThat(Deadline.await(Duration.ofMinutes(1), () -> view(index).getInt("sequence") == sequenceAfter))
+        assertThat(DeadlinePoller.await(Duration.ofMinutes(1), () -> view(index).getInt("sequence") == sequenceAfter))
                 .as(call)
                 .isTrue();
     }

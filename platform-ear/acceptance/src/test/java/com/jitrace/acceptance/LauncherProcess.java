@@ -2,7 +2,7 @@ package com.jitrace.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,7 +86,7 @@ final class LauncherProcess implements AutoCloseable {
 
     /** Waits until everything runs; fails with the output if the launcher ends. */
     LauncherProcess ready() throws IOException {
-        Deadline.await(STARTS_WITHIN, () -> !process.isAlive() || said().contains(LAST_LINE));
+        DeadlinePoller.await(STARTS_WITHIN, () -> !process.isAlive() || said().contains(LAST_LINE));
         assertThat(said()).contains(LAST_LINE);
         System.out.println("launcher: ready after "
                 + Duration.ofNanos(System.nanoTime() - begun).toMillis() + " ms");

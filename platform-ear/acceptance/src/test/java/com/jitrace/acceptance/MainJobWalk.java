@@ -2,7 +2,7 @@ package com.jitrace.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import jakarta.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -54,7 +54,7 @@ public record MainJobWalk(FreshBrand site) {
 
     /** The chain publishes at most one checkpoint a second, so the proof of the newest entry may come that much later than the verdict. */
     private static void theProofFollowsWithinTheSecondOfACheckpoint(Client brand, String[] item) {
-        assertThat(Deadline.await(Duration.ofSeconds(60), () -> {
+        assertThat(DeadlinePoller.await(Duration.ofSeconds(60), () -> {
                     JsonObject verdict = (JsonObject) brand.get("/api/v1/items/" + item[1] + "/" + item[2]);
                     JsonObject state = verdict.getJsonObject("proof").getJsonObject("state");
                     return verdict.getJsonObject("proof")

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.load.Processor;
 import com.jitrace.launcher.backup.BackupCommands;
-import com.jitrace.launcher.database.Access;
-import com.jitrace.launcher.settings.Settings;
+import com.jitrace.launcher.database.DatabaseAdminAccess;
+import com.jitrace.launcher.settings.LauncherSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,7 +83,7 @@ final class MeasuredProduct implements OperatedSite, AutoCloseable {
     @Override
     public Connection connect(String database) throws SQLException {
         Connection connection =
-                Access.ofRunning(settings(), home.resolve("tmp")).connect();
+                DatabaseAdminAccess.ofRunning(settings(), home.resolve("tmp")).connect();
         connection.setCatalog(database);
         return connection;
     }
@@ -142,10 +142,10 @@ final class MeasuredProduct implements OperatedSite, AutoCloseable {
         return seconds() + Processor.seconds("self") - before;
     }
 
-    private Settings settings() {
+    private LauncherSettings settings() {
         Map<String, String> settings =
                 Map.of("JITRACE_ROOT", root.toString(), "JITRACE_HOME", home.toString(), "JITRACE_DEMO", "true");
-        return Settings.from(name -> settings.getOrDefault(name, ""));
+        return LauncherSettings.from(name -> settings.getOrDefault(name, ""));
     }
 
     @Override

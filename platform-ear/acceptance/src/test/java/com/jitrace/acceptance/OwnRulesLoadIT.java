@@ -1,7 +1,7 @@
 package com.jitrace.acceptance;
 
 import com.jitrace.acceptance.load.Tills;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import com.jitrace.rules.Ratio;
 import java.io.IOException;
 import java.time.Duration;
@@ -62,7 +62,7 @@ class OwnRulesLoadIT {
         brand.done("/api/v1/rules/draft", file);
         brand.job(brand.post("/api/v1/rules/draft/dry-run", "{}").getString("job"));
         brand.done("/api/v1/rules/versions", "{}");
-        Deadline.await(APPLIED_WITHIN, () -> !brand.text("/api/v1/rules").contains("PENDING"));
+        DeadlinePoller.await(APPLIED_WITHIN, () -> !brand.text("/api/v1/rules").contains("PENDING"));
     }
 
     /** Of server and database, until the sales are final and reviewed. */

@@ -2,11 +2,11 @@ package com.jitrace.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.launcher.Platform;
-import com.jitrace.launcher.plugins.JarStatus.Accepted;
-import com.jitrace.launcher.plugins.JarStatus.Reason;
-import com.jitrace.launcher.plugins.JarStatus.Refused;
+import com.jitrace.launcher.RunningPlatform;
 import com.jitrace.launcher.plugins.PackJar;
+import com.jitrace.launcher.plugins.PluginJarStatus.Accepted;
+import com.jitrace.launcher.plugins.PluginJarStatus.Reason;
+import com.jitrace.launcher.plugins.PluginJarStatus.Refused;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -49,7 +49,7 @@ class PluginFolderIT {
         pack("future", "99", "bad.silent.Silent", SILENT).write(folder.resolve("future.jar"));
         Files.writeString(folder.resolve("notes.jar"), "this is no jar");
 
-        try (Platform platform = Running.start(home, Map.of("JITRACE_PLUGINS_UNSIGNED", "true"))) {
+        try (RunningPlatform platform = Running.start(home, Map.of("JITRACE_PLUGINS_UNSIGNED", "true"))) {
             String ready = Web.get(platform.url() + "/health/ready").body();
             System.out.println(ready);
             assertThat(ready).contains("\"packs\"", "\"wine\":", "\"battery\":");

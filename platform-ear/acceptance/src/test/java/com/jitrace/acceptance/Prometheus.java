@@ -3,8 +3,8 @@ package com.jitrace.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.browser.DebianPackage;
-import com.jitrace.launcher.process.Deadline;
-import com.jitrace.launcher.process.PortHolder;
+import com.jitrace.launcher.process.DeadlinePoller;
+import com.jitrace.launcher.process.PortOwnerFinder;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -30,7 +30,7 @@ record Prometheus(Process process, int port) implements AutoCloseable {
                         .replace("https://trace.example.com", node.url())
                         .replace("/opt/jitrace", node.program().toString())
                         .replace("127.0.0.1:9464", node.monitoring()));
-        int port = PortHolder.choose("127.0.0.1", 0);
+        int port = PortOwnerFinder.choose("127.0.0.1", 0);
         Path log = folder.resolve("prometheus.log");
         Process process = new ProcessBuilder(
                         DebianPackage.program("prometheus", "prometheus").toString(),
@@ -42,10 +42,10 @@ record Prometheus(Process process, int port) implements AutoCloseable {
                 .start();
         Prometheus prometheus = new Prometheus(process, port);
         String ready = "Server is ready to receive web requests";
-        Deadline.await(
+        DeadlinePoller.await(
                 SCRAPES_WITHIN,
                 () -> !process.isAlive() || ArchiveInstallation.text(log).contains(ready));
-        if (!process.isAlive() || !Deadline.await(SCRAPES_WITHIN, () -> prometheus.has("jitrace_ready == 1"))) {
+        if (!process.isAlive() || !DeadlinePoller.await(SCRAPES_WITHIN, () -> prometheus.has("jitrace_ready == 1"))) {
             prometheus.close();
             throw new AssertionError("Prometheus sees no ready node: " + Files.readString(log));
         }

@@ -3,7 +3,7 @@ package com.jitrace.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.ArchiveInstallation.Outcome;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,7 +69,7 @@ class PrometheusIT {
                 .flatMap(panel -> panel.getJsonArray("targets").getValuesAs(JsonObject.class).stream())
                 .map(target -> target.getString("expr"))
                 .toList();
-        Deadline.await(RECOVERS_WITHIN, () -> {
+        DeadlinePoller.await(RECOVERS_WITHIN, () -> {
             Web.get(node.url() + "/c/UNKNOWN");
             return queries.stream().allMatch(prometheus::has);
         });
@@ -133,7 +133,7 @@ class PrometheusIT {
 
     private void awaitAlerts(Prometheus prometheus, long faultNanos, String... names) {
         for (String name : names) {
-            Deadline.await(
+            DeadlinePoller.await(
                     TOLD_WITHIN.minusNanos(System.nanoTime() - faultNanos),
                     () -> prometheus.firing(name).isPresent());
             Duration after = Duration.ofNanos(System.nanoTime() - faultNanos);
@@ -151,7 +151,7 @@ class PrometheusIT {
 
     /** Until the node is ready and no critical alert is left, not even a pending one. */
     private static void awaitCalm(Prometheus prometheus) {
-        boolean calm = Deadline.await(
+        boolean calm = DeadlinePoller.await(
                 RECOVERS_WITHIN,
                 () -> prometheus.has("jitrace_ready == 1") && !prometheus.has("ALERTS{severity='critical'}"));
         assertThat(calm).as("calm, but has %s", prometheus.query("ALERTS")).isTrue();

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.browser.Nginx;
 import com.jitrace.app.testing.SimulatedTag;
-import com.jitrace.launcher.process.Deadline;
-import com.jitrace.launcher.process.PortHolder;
+import com.jitrace.launcher.process.DeadlinePoller;
+import com.jitrace.launcher.process.PortOwnerFinder;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -46,7 +46,7 @@ class ProxyRecipeIT {
     @Test
     void aTapThatNginxRepeatsOnTheOtherNodeIsFreshForItsBrowserAlone() throws IOException {
         SimulatedTag tag = tag();
-        int port = PortHolder.choose(HOST, 0);
+        int port = PortOwnerFinder.choose(HOST, 0);
         try (ServerSocket first = node();
                 ServerSocket second = node();
                 Nginx nginx = Nginx.start(
@@ -60,7 +60,7 @@ class ProxyRecipeIT {
             String[] link = {""};
             String[] answer = {""};
             // on a busy machine the second node is late too
-            Deadline.await(ANSWERS_WITHIN, () -> {
+            DeadlinePoller.await(ANSWERS_WITHIN, () -> {
                 link[0] = tag.tap();
                 answer[0] = ask(nginx.port(), request(link[0], PHONE));
                 return !answer[0].startsWith("HTTP/1.1 504");

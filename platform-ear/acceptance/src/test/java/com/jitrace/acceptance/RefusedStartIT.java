@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.launcher.database.EmbeddedDatabase;
 import com.jitrace.launcher.home.DataFolder;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -113,7 +113,7 @@ class RefusedStartIT {
     void aServerThatIsKilledWhileItStartsBlamesNoPack() throws Exception {
         Path home = Running.newHome("k");
         try (LauncherProcess launcher = LauncherProcess.start(home, Map.of("JITRACE_DEMO", "true"))) {
-            assertThat(Deadline.await(
+            assertThat(DeadlinePoller.await(
                             Duration.ofSeconds(180),
                             () -> home.resolve("log/micro.log").toFile().length() > 1_000))
                     .isTrue();

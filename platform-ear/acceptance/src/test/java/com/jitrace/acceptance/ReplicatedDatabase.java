@@ -3,11 +3,11 @@ package com.jitrace.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.browser.Nginx;
-import com.jitrace.launcher.database.Queries;
-import com.jitrace.launcher.database.ServerCheck;
-import com.jitrace.launcher.process.PortHolder;
-import com.jitrace.launcher.settings.Settings.DatabaseChoice.External;
-import com.jitrace.launcher.settings.Settings.Login;
+import com.jitrace.launcher.database.DatabaseServerCheck;
+import com.jitrace.launcher.database.JdbcStatements;
+import com.jitrace.launcher.process.PortOwnerFinder;
+import com.jitrace.launcher.settings.LauncherSettings.DatabaseChoice.External;
+import com.jitrace.launcher.settings.LauncherSettings.Login;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,7 +28,7 @@ final class ReplicatedDatabase implements AutoCloseable {
 
     private final String password = UUID.randomUUID().toString().substring(0, 23);
     private final Path folder = Running.newHome("mysql");
-    private final int port = PortHolder.choose(HOST, 0);
+    private final int port = PortOwnerFinder.choose(HOST, 0);
     private final Server primary;
     private final Server replica;
     private Nginx address;
@@ -49,7 +49,7 @@ final class ReplicatedDatabase implements AutoCloseable {
                 "CREATE USER jitrace_admin IDENTIFIED BY '%1$s', jitrace_app IDENTIFIED BY '%1$s'".formatted(password));
         String advice = String.join(
                 "",
-                ServerCheck.lacks(new External(
+                DatabaseServerCheck.lacks(new External(
                         External.FIRST,
                         url(primary.port()),
                         new Login("jitrace_admin", password),
@@ -92,13 +92,13 @@ final class ReplicatedDatabase implements AutoCloseable {
 
     List<String> query(String sql) throws SQLException {
         try (Connection connection = DriverManager.getConnection(url(port), "tester", password)) {
-            return Queries.texts(connection, sql);
+            return JdbcStatements.texts(connection, sql);
         }
     }
 
     void execute(String sql) throws SQLException {
         try (Connection connection = DriverManager.getConnection(url(port), "tester", password)) {
-            Queries.execute(connection, sql);
+            JdbcStatements.execute(connection, sql);
         }
     }
 
@@ -145,7 +145,7 @@ final class ReplicatedDatabase implements AutoCloseable {
     private void run(Server server, String statements) throws SQLException {
         try (Connection connection = DriverManager.getConnection(url(server.port()), "tester", password)) {
             for (String statement : statements.replaceFirst(";$", "").split(";", -1)) {
-                Queries.execute(connection, statement);
+                JdbcStatements.execute(connection, statement);
             }
         }
     }

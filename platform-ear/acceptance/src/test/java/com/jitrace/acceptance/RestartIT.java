@@ -2,7 +2,7 @@ package com.jitrace.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.launcher.process.Identity;
+import com.jitrace.launcher.process.ProcessIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,7 +98,7 @@ class RestartIT {
     }
 
     private static boolean alive(Map<String, Long> ids, String name) {
-        return Identity.of(name, ids.getOrDefault(name, 0L)).isPresent();
+        return ProcessIdentity.of(name, ids.getOrDefault(name, 0L)).isPresent();
     }
 
     private static void remember(Path home, LauncherProcess running, String text) throws Exception {

@@ -1,8 +1,8 @@
 package com.jitrace.acceptance;
 
-import com.jitrace.launcher.Platform;
+import com.jitrace.launcher.RunningPlatform;
 import com.jitrace.launcher.home.DataFolder;
-import com.jitrace.launcher.settings.Settings;
+import com.jitrace.launcher.settings.LauncherSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -84,10 +84,10 @@ public final class Running {
      * Starts the platform with these settings (environment names), on a free port and by default without demo data; the caller closes it. The
      * database is the embedded one, or the one that JITRACE_DB_URL and its companions name in this process's environment.
      */
-    public static Platform start(Path home, Map<String, String> settings) {
+    public static RunningPlatform start(Path home, Map<String, String> settings) {
         try {
             boolean copied = copyDemo(home, settings);
-            Platform platform = launch(home, settings);
+            RunningPlatform platform = launch(home, settings);
             if (copied) {
                 DemoTemplate.address(home, platform.url());
             }
@@ -110,7 +110,7 @@ public final class Running {
         return true;
     }
 
-    private static Platform launch(Path home, Map<String, String> settings) {
+    private static RunningPlatform launch(Path home, Map<String, String> settings) {
         ServerStarts.count();
         Map<String, String> all = new HashMap<>(Map.of(
                 "JITRACE_ROOT",
@@ -126,8 +126,9 @@ public final class Running {
             all.put("JITRACE_WAR", war);
         }
         all.putAll(settings);
-        return Platform.start(
-                Settings.from(name -> all.getOrDefault(name, name.startsWith("JITRACE_DB_") ? environment(name) : "")),
+        return RunningPlatform.start(
+                LauncherSettings.from(
+                        name -> all.getOrDefault(name, name.startsWith("JITRACE_DB_") ? environment(name) : "")),
                 line -> System.out.println("[platform] " + line));
     }
 }

@@ -2,7 +2,7 @@ package com.jitrace.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -95,7 +95,7 @@ final class SampleItems {
     /** The product writes checks down a moment after they were made. */
     private String counted(String[] item) {
         String verdict = "/api/v1/items/" + item[1] + "/" + item[2];
-        assertThat(Deadline.await(
+        assertThat(DeadlinePoller.await(
                         COUNTED_WITHIN,
                         () -> brand.get(verdict)
                                 .asJsonObject()

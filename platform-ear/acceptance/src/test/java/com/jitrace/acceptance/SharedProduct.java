@@ -3,7 +3,7 @@ package com.jitrace.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.mail.SmtpServer;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -33,7 +33,7 @@ final class SharedProduct implements AutoCloseable {
                         "JITRACE_MAIL_FROM",
                         "trace@demo.example"));
         spareTheDisk();
-        assertThat(Deadline.await(SEEDED_WITHIN, this::hasParts))
+        assertThat(DeadlinePoller.await(SEEDED_WITHIN, this::hasParts))
                 .as("the demo's parts are there")
                 .isTrue();
     }

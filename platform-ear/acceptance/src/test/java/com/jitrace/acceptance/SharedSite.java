@@ -1,7 +1,7 @@
 package com.jitrace.acceptance;
 
 import com.jitrace.app.organisation.mail.SmtpServer;
-import com.jitrace.launcher.Platform;
+import com.jitrace.launcher.RunningPlatform;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
 import jakarta.json.JsonObject;
@@ -80,7 +80,7 @@ public class SharedSite implements BrandSite, BeforeAllCallback, AfterAllCallbac
     }
 
     @Override
-    public Platform started() {
+    public RunningPlatform started() {
         return product().demo().started();
     }
 

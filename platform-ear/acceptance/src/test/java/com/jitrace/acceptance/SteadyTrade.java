@@ -2,7 +2,7 @@ package com.jitrace.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -63,13 +63,13 @@ final class SteadyTrade implements AutoCloseable {
     /** Returns when the scans of so many seconds were sent. */
     void awaitScans(int seconds) {
         int wanted = scans.size() + seconds * SCANS_A_SECOND;
-        assertThat(Deadline.await(Duration.ofMinutes(3), () -> scans.size() >= wanted))
+        assertThat(DeadlinePoller.await(Duration.ofMinutes(3), () -> scans.size() >= wanted))
                 .isTrue();
     }
 
     void awaitSales() {
         int before = sold.size();
-        assertThat(Deadline.await(Duration.ofMinutes(3), () -> sold.size() > before + 2))
+        assertThat(DeadlinePoller.await(Duration.ofMinutes(3), () -> sold.size() > before + 2))
                 .as("sales go on after: " + phase)
                 .isTrue();
     }

@@ -2,7 +2,7 @@ package com.jitrace.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -76,7 +76,7 @@ public final class Team {
     /** Waits until this organisation has projected its part of each block that the other one has: what is final there is not at once known here. */
     public void catchUpWith(Team other) {
         long height = lastBlockOfOursUpTo(other.projectedHeight());
-        assertThat(Deadline.await(PROJECTED_WITHIN, () -> projectedHeight() >= height))
+        assertThat(DeadlinePoller.await(PROJECTED_WITHIN, () -> projectedHeight() >= height))
                 .as("%s has projected block %d", name, height)
                 .isTrue();
     }

@@ -2,7 +2,7 @@ package com.jitrace.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,12 +82,12 @@ final class Trade {
         Matcher brandParty = Pattern.compile("\"brand\":\"([0-9a-f]{32})\"").matcher("");
         String verdict = "/api/v1/items/" + "0".repeat(14) + "/" + codes.getFirst();
         // a proof has the batch only from the next published checkpoint on
-        assertThat(Deadline.await(
+        assertThat(DeadlinePoller.await(
                         Duration.ofMinutes(1),
                         () -> brandParty.reset(brand.text(verdict)).find()))
                 .isTrue();
         partner.postFinal("/api/v1/shipments", parts.range() + ",\"to\":\"" + brandParty.group(1) + "\"" + PLACE);
-        assertThat(Deadline.await(Duration.ofMinutes(2), () -> isExpected(parts)))
+        assertThat(DeadlinePoller.await(Duration.ofMinutes(2), () -> isExpected(parts)))
                 .isTrue();
         return codes;
     }

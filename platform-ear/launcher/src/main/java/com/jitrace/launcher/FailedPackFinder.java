@@ -1,6 +1,6 @@
 package com.jitrace.launcher;
 
-import com.jitrace.launcher.plugins.JarStatus.Accepted;
+import com.jitrace.launcher.plugins.PluginJarStatus.Accepted;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;

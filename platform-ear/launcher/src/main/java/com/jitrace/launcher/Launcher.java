@@ -1,8 +1,8 @@
 package com.jitrace.launcher;
 
 import com.jitrace.launcher.development.LiveReload;
-import com.jitrace.launcher.settings.Settings;
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.settings.LauncherSettings;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +23,7 @@ public final class Launcher {
     private Launcher() {}
 
     public static void main(String[] arguments) {
-        System.exit(run(Settings::read, FAILED));
+        System.exit(run(LauncherSettings::read, FAILED));
     }
 
     /**
@@ -31,9 +31,9 @@ public final class Launcher {
      *
      * @param lastingRefusal the exit code for a refusal that another start would not mend
      */
-    public static int run(Supplier<Settings> given, int lastingRefusal) {
+    public static int run(Supplier<LauncherSettings> given, int lastingRefusal) {
         long begun = System.nanoTime();
-        Platform platform;
+        RunningPlatform platform;
         Optional<LiveReload> reload;
         if (DEVELOPMENT) {
             // A server that is restarted often profits more from quick compilation than from optimised code.
@@ -41,10 +41,10 @@ public final class Launcher {
                     "jitrace.jvm.options", System.getProperty("jitrace.jvm.options", "-XX:TieredStopAtLevel=1"));
         }
         try {
-            Settings settings = given.get();
-            platform = Platform.prepare(settings, Launcher::say);
+            LauncherSettings settings = given.get();
+            platform = RunningPlatform.prepare(settings, Launcher::say);
             reload = liveReload(settings);
-        } catch (CannotStart e) {
+        } catch (StartFailedException e) {
             return refused(e, lastingRefusal);
         }
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(platform), "stop"));
@@ -63,7 +63,7 @@ public final class Launcher {
             if (!platform.closed()) {
                 say(death);
             }
-        } catch (CannotStart e) {
+        } catch (StartFailedException e) {
             if (!stopping) {
                 return refused(e, lastingRefusal);
             }
@@ -71,7 +71,7 @@ public final class Launcher {
         return FAILED;
     }
 
-    private static void sayReady(Platform platform, Duration after) {
+    private static void sayReady(RunningPlatform platform, Duration after) {
         say("ready after " + after.toMillis() / 1000.0 + " s");
         say("");
         say("  " + platform.publicUrl() + "/           public pages");
@@ -85,9 +85,9 @@ public final class Launcher {
     }
 
     /** Its address is printed only when it has all its stories, so that a newcomer does not find it empty. */
-    private static void sayTour(Platform platform) {
+    private static void sayTour(RunningPlatform platform) {
         CompletableFuture<String> death = platform.death();
-        boolean whole = TourWatch.in(platform.home()).await(() -> !death.isDone(), Launcher::say);
+        boolean whole = DemoProgressWatcher.in(platform.home()).await(() -> !death.isDone(), Launcher::say);
         if (death.isDone() || platform.closed()) {
             return;
         }
@@ -100,7 +100,7 @@ public final class Launcher {
     }
 
     /** For development: {@code ./mvnw -Prun verify -Djitrace.dev=true} applies changed sources to the running application. */
-    private static Optional<LiveReload> liveReload(Settings settings) {
+    private static Optional<LiveReload> liveReload(LauncherSettings settings) {
         if (!DEVELOPMENT) {
             return Optional.empty();
         }
@@ -110,11 +110,11 @@ public final class Launcher {
                     settings.application().war(),
                     Launcher::say));
         } catch (IOException e) {
-            throw new CannotStart("The sources cannot be watched: " + e.getMessage(), e);
+            throw new StartFailedException("The sources cannot be watched: " + e.getMessage(), e);
         }
     }
 
-    private static void watch(LiveReload reload, Platform platform) {
+    private static void watch(LiveReload reload, RunningPlatform platform) {
         try {
             reload.watch(
                     () -> platform.server().application(),
@@ -129,18 +129,18 @@ public final class Launcher {
     }
 
     /** If the application does not start with the changed classes, prints the reason; the next change leads to a new attempt. */
-    private static void startServerAgain(Platform platform) {
+    private static void startServerAgain(RunningPlatform platform) {
         long begun = System.nanoTime();
         try {
             platform.startServerAgain();
             say("server started again in "
                     + Duration.ofNanos(System.nanoTime() - begun).toMillis() / 1000.0 + " s");
-        } catch (CannotStart e) {
+        } catch (StartFailedException e) {
             say(String.valueOf(e.getMessage()));
         }
     }
 
-    private static void stop(Platform platform) {
+    private static void stop(RunningPlatform platform) {
         stopping = true;
         platform.close();
         if (started) {
@@ -148,7 +148,7 @@ public final class Launcher {
         }
     }
 
-    private static int refused(CannotStart e, int lastingRefusal) {
+    private static int refused(StartFailedException e, int lastingRefusal) {
         System.err.println("JiTrace cannot start: " + e.getMessage());
         System.err.flush();
         return e.isLasting() ? lastingRefusal : FAILED;

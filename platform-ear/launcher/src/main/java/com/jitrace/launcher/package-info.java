@@ -9,8 +9,8 @@
  * and {@code bin/jitrace ear} writes the EAR with them.
  *
  * <p>The launcher shortens Payara's start. Libraries without beans are on the server's class path, where
- * {@code ServerMain} keeps the scan away from them. {@code UnpackedServer} leaves out the parts beyond Jakarta EE that
- * nothing uses, and {@code ClassArchive} lets the JVM map the classes of an earlier start.
+ * {@code ServerMain} keeps the scan away from them. {@code UnpackedPayara} leaves out the parts beyond Jakarta EE that
+ * nothing uses, and {@code ClassDataArchive} lets the JVM map the classes of an earlier start.
  *
  * <p>A library with the scope {@code provided} in {@code tenant-web} must be added to both {@code micro} and
  * {@code ear}. {@code EarWriter} names those of {@code ear} too. These modules delete their exploded folders before

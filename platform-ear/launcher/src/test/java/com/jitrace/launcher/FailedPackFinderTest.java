@@ -2,9 +2,9 @@ package com.jitrace.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.launcher.plugins.JarStatus.Accepted;
-import com.jitrace.launcher.plugins.JarStatus.Trust;
 import com.jitrace.launcher.plugins.PackJar;
+import com.jitrace.launcher.plugins.PluginJarStatus.Accepted;
+import com.jitrace.launcher.plugins.PluginJarStatus.Trust;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

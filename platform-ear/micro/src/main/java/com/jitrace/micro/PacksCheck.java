@@ -17,11 +17,11 @@ import org.eclipse.microprofile.health.Readiness;
 @Readiness
 @ApplicationScoped
 public class PacksCheck implements HealthCheck {
-    private final InstalledPacks packs;
-    private final InstalledConnectors connectors;
+    private final InstalledPackRegistry packs;
+    private final InstalledConnectorRegistry connectors;
 
     @Inject
-    PacksCheck(InstalledPacks packs, InstalledConnectors connectors) {
+    PacksCheck(InstalledPackRegistry packs, InstalledConnectorRegistry connectors) {
         this.connectors = connectors;
         this.packs = packs;
     }

@@ -1,7 +1,7 @@
 package com.jitrace.chain.adapter.ratis;
 
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.node.propose.Ordering;
+import com.jitrace.chain.node.propose.BlockOrdering;
 import com.jitrace.chain.tls.MutualTls;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -37,7 +37,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.LifeCycle;
 
 /** Orders blocks with Raft: one group per chain and epoch, one log entry per proposed block body. */
-public final class RatisOrdering implements Ordering {
+public final class RatisOrdering implements BlockOrdering {
     private static final System.Logger LOG = System.getLogger(RatisOrdering.class.getName());
     private static final long HAND_OVER_MILLIS_MAX = 5_000;
     /** Pause between two restarts: while a node is not in the group, Raft stops again and again. */
@@ -114,10 +114,10 @@ public final class RatisOrdering implements Ordering {
     private final RaftPeerId peerId;
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
-    private final Membership membership;
-    private final RaftSetup setup;
+    private final RaftMembership membership;
+    private final RaftServerFactory setup;
     private final RaftCallFilter filter;
-    private volatile BlockMachine machine = new BlockMachine();
+    private volatile BlockStateMachine machine = new BlockStateMachine();
     private volatile RaftServer server;
     private Consumer consumer = (term, body) -> Taking.DONE;
     private long begunAt = System.nanoTime();
@@ -131,9 +131,9 @@ public final class RatisOrdering implements Ordering {
         this.groupId = RaftGroupId.valueOf(UUID.nameUUIDFromBytes(
                 Hash.over(group.getBytes(StandardCharsets.US_ASCII)).bytes()));
         this.peerId = RaftPeerId.valueOf(settings.peer());
-        this.membership = new Membership(settings.peer(), settings.addresses(), System::nanoTime);
+        this.membership = new RaftMembership(settings.peer(), settings.addresses(), System::nanoTime);
         this.filter = new RaftCallFilter(settings.tls());
-        this.setup = new RaftSetup(settings, groupId, membership, filter);
+        this.setup = new RaftServerFactory(settings, groupId, membership, filter);
         this.server = setup.server(machine);
     }
 
@@ -174,7 +174,7 @@ public final class RatisOrdering implements Ordering {
 
     /** On a full disk Raft cannot begin either, and moving its files would not help. */
     private String remedy() {
-        return settings.folder().toFile().getUsableSpace() < RaftSetup.START_BYTES_MIN
+        return settings.folder().toFile().getUsableSpace() < RaftServerFactory.START_BYTES_MIN
                 ? "The disk is full: free some space on it, then start the node again"
                 : "Stop the node, move that folder aside and start again: "
                         + "what is final stays, what was ordered comes from the other validators";
@@ -193,7 +193,7 @@ public final class RatisOrdering implements Ordering {
         LOG.log(Level.WARNING, "{0}: Raft had ended itself and begins again", settings.peer());
         close();
         try {
-            machine = new BlockMachine();
+            machine = new BlockStateMachine();
             server = setup.server(machine);
             begin();
         } catch (IOException e) {
@@ -271,8 +271,8 @@ public final class RatisOrdering implements Ordering {
             RaftConfiguration now = server.getDivision(groupId).getRaftConf();
             membership
                     .due(
-                            Membership.names(now.getCurrentPeers()),
-                            Membership.names(now.getCurrentPeers(RaftPeerRole.LISTENER)),
+                            RaftMembership.names(now.getCurrentPeers()),
+                            RaftMembership.names(now.getCurrentPeers(RaftPeerRole.LISTENER)),
                             names,
                             heard)
                     .ifPresent(step -> membership.under(changed(membership.arguments(step))));

@@ -1,10 +1,10 @@
 package com.jitrace.chain.adapter.rocksdb;
 
-import com.jitrace.chain.block.Executed;
-import com.jitrace.chain.block.Tip;
-import com.jitrace.chain.ledger.Overlay;
-import com.jitrace.chain.ledger.State;
-import com.jitrace.chain.merkle.Tiles;
+import com.jitrace.chain.block.ChainTip;
+import com.jitrace.chain.block.ExecutedBlock;
+import com.jitrace.chain.ledger.LedgerState;
+import com.jitrace.chain.ledger.StateOverlay;
+import com.jitrace.chain.merkle.MerkleTiles;
 import com.jitrace.chain.node.StateStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,8 +29,8 @@ public final class BufferedState implements StateStore {
 
     private final RocksState stored;
     private final int leavesMax;
-    private final List<Executed> buffered = new ArrayList<>();
-    private final UnwrittenChanges changes = new UnwrittenChanges();
+    private final List<ExecutedBlock> buffered = new ArrayList<>();
+    private final BufferedStateChanges changes = new BufferedStateChanges();
     private boolean writeFailed;
 
     private BufferedState(RocksState stored, int leavesMax) {
@@ -67,7 +67,7 @@ public final class BufferedState implements StateStore {
 
     /** If this fails, the state stays that of the block before. */
     @Override
-    public synchronized void commit(Executed block) {
+    public synchronized void commit(ExecutedBlock block) {
         if (!hasRoomFor(block)) {
             written();
         }
@@ -79,31 +79,31 @@ public final class BufferedState implements StateStore {
         }
     }
 
-    private boolean hasRoomFor(Executed block) {
+    private boolean hasRoomFor(ExecutedBlock block) {
         long first = (buffered.isEmpty() ? block : buffered.getFirst()).firstIndex();
         int itemNodes = changes.trees().items().size() + block.changes().items().size();
         return block.tip().log().size() - first <= leavesMax && itemNodes <= ITEM_NODES_MAX;
     }
 
     @Override
-    public State state() {
+    public LedgerState state() {
         return changes.over(stored.state());
     }
 
     @Override
-    public synchronized Optional<Tip> tip() {
+    public synchronized Optional<ChainTip> tip() {
         return buffered.isEmpty()
                 ? stored.tip()
                 : Optional.of(buffered.getLast().tip());
     }
 
     @Override
-    public Tiles.Source tiles() {
+    public MerkleTiles.Source tiles() {
         return changes.over(stored.tiles());
     }
 
     @Override
-    public synchronized void begin(Tip tip, Overlay genesis) {
+    public synchronized void begin(ChainTip tip, StateOverlay genesis) {
         written().begin(tip, genesis);
     }
 
@@ -115,10 +115,10 @@ public final class BufferedState implements StateStore {
     @Override
     public synchronized Snapshot snapshot() {
         Snapshot below = stored.snapshot();
-        State state = changes.copiedOver(below.state());
+        LedgerState state = changes.copiedOver(below.state());
         return new Snapshot() {
             @Override
-            public State state() {
+            public LedgerState state() {
                 return state;
             }
 

@@ -1,15 +1,15 @@
 package com.jitrace.chain.adapter.rocksdb;
 
 import com.jitrace.chain.adapter.rocksdb.StateWriter.Trees;
-import com.jitrace.chain.block.Executed;
-import com.jitrace.chain.block.Tip;
+import com.jitrace.chain.block.ChainTip;
+import com.jitrace.chain.block.ExecutedBlock;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.ledger.Overlay;
-import com.jitrace.chain.ledger.State;
+import com.jitrace.chain.ledger.LedgerState;
+import com.jitrace.chain.ledger.StateOverlay;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.ItemTree;
-import com.jitrace.chain.merkle.StateTree;
-import com.jitrace.chain.merkle.Tiles;
+import com.jitrace.chain.merkle.ItemMerkleTree;
+import com.jitrace.chain.merkle.MerkleTiles;
+import com.jitrace.chain.merkle.StateMerkleTree;
 import com.jitrace.chain.node.StateStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -32,23 +32,25 @@ public final class RocksState implements StateStore {
     /** Most item nodes are lower. They are seldom read soon after a write, and the garbage collector would copy each cached one several times. */
     private static final int CACHED_ITEM_HEIGHT_MIN = 3;
 
-    private final Database database;
+    private final RocksDatabase database;
     private final StateWriter writer;
-    private final Recent<String, CanonicalJson> values = new Recent<>(RECENT_VALUES_MAX);
-    private final Recent<StateTree.Place, StateTree.Node> nodes = new Recent<>(RECENT_NODES_MAX);
-    private final Recent<ItemTree.Place, ItemTree.Node> items = new Recent<>(RECENT_NODES_MAX);
+    private final StateValueCache<String, CanonicalJson> values = new StateValueCache<>(RECENT_VALUES_MAX);
+    private final StateValueCache<StateMerkleTree.Place, StateMerkleTree.Node> nodes =
+            new StateValueCache<>(RECENT_NODES_MAX);
+    private final StateValueCache<ItemMerkleTree.Place, ItemMerkleTree.Node> items =
+            new StateValueCache<>(RECENT_NODES_MAX);
 
-    private RocksState(Database database) {
+    private RocksState(RocksDatabase database) {
         this.database = database;
         this.writer = new StateWriter(database);
     }
 
     public static RocksState open(Path folder) throws IOException {
-        return new RocksState(Database.open(folder));
+        return new RocksState(RocksDatabase.open(folder));
     }
 
     /** The state of a snapshot, read directly from the store. */
-    private final class View implements State {
+    private final class View implements LedgerState {
         private final ReadOptions reading;
 
         private View(ReadOptions reading) {
@@ -57,35 +59,35 @@ public final class RocksState implements StateStore {
 
         @Override
         public Optional<CanonicalJson> value(String key) {
-            return database.get(reading, Keys.value(key)).map(CanonicalJson::parse);
+            return database.get(reading, StateKeys.value(key)).map(CanonicalJson::parse);
         }
 
         @Override
         public Optional<Long> nonce(String author, String nonce) {
-            return database.getSeldomPresent(reading, Keys.nonce(author, nonce))
+            return database.getSeldomPresent(reading, StateKeys.nonce(author, nonce))
                     .map(bytes -> ByteBuffer.wrap(bytes).getLong());
         }
 
         @Override
         public Optional<CanonicalJson> past(String batchId) {
-            return database.get(reading, Keys.past(batchId)).map(CanonicalJson::parse);
+            return database.get(reading, StateKeys.past(batchId)).map(CanonicalJson::parse);
         }
 
         @Override
-        public Optional<StateTree.Node> node(StateTree.Place place) {
-            return database.get(reading, Keys.node(place)).map(Records::node);
+        public Optional<StateMerkleTree.Node> node(StateMerkleTree.Place place) {
+            return database.get(reading, StateKeys.node(place)).map(StateValueCodec::node);
         }
 
         @Override
-        public ItemTree.Node node(ItemTree.Place place) {
-            return database.get(reading, Keys.item(place))
-                    .map(Records::item)
+        public ItemMerkleTree.Node node(ItemMerkleTree.Place place) {
+            return database.get(reading, StateKeys.item(place))
+                    .map(StateValueCodec::item)
                     .orElseThrow(() -> new IllegalStateException("no node at " + place));
         }
     }
 
     /** The newest state, with a cache of decoded values. */
-    private final class Newest implements State {
+    private final class Newest implements LedgerState {
         private final View below = new View(database.newest());
 
         @Override
@@ -104,26 +106,26 @@ public final class RocksState implements StateStore {
         }
 
         @Override
-        public Optional<StateTree.Node> node(StateTree.Place place) {
+        public Optional<StateMerkleTree.Node> node(StateMerkleTree.Place place) {
             return nodes.get(place, below::node);
         }
 
         @Override
-        public ItemTree.Node node(ItemTree.Place place) {
+        public ItemMerkleTree.Node node(ItemMerkleTree.Place place) {
             return isCached(place)
                     ? items.get(place, p -> Optional.of(below.node(p))).orElseThrow()
                     : below.node(place);
         }
     }
 
-    private static boolean isCached(ItemTree.Place place) {
+    private static boolean isCached(ItemMerkleTree.Place place) {
         return place.height() >= CACHED_ITEM_HEIGHT_MIN;
     }
 
     private void remember(Trees changes) {
         values.written(changes.values());
         nodes.written(changes.nodes());
-        Map<ItemTree.Place, ItemTree.Node> upper = new HashMap<>();
+        Map<ItemMerkleTree.Place, ItemMerkleTree.Node> upper = new HashMap<>();
         changes.items().forEach((place, node) -> {
             if (isCached(place)) {
                 upper.put(place, node);
@@ -133,27 +135,27 @@ public final class RocksState implements StateStore {
     }
 
     @Override
-    public Optional<Tip> tip() {
-        return database.get(database.newest(), Keys.MARKER)
-                .map(Records::tip)
-                .filter(tip -> database.read(db -> Heights.whole(db, tip.height())));
+    public Optional<ChainTip> tip() {
+        return database.get(database.newest(), StateKeys.MARKER)
+                .map(StateValueCodec::tip)
+                .filter(tip -> database.read(db -> StateHeightCheck.whole(db, tip.height())));
     }
 
     @Override
-    public State state() {
+    public LedgerState state() {
         return new Newest();
     }
 
     @Override
-    public Tiles.Source tiles() {
+    public MerkleTiles.Source tiles() {
         Map<String, byte[]> read = new HashMap<>();
         return (level, index) -> {
-            long tile = index / Tiles.WIDTH;
-            int at = (int) (index % Tiles.WIDTH) * Hash.BYTES;
+            long tile = index / MerkleTiles.WIDTH;
+            int at = (int) (index % MerkleTiles.WIDTH) * Hash.BYTES;
             byte[] known = read.get(level + "/" + tile);
             byte[] bytes = known != null && known.length > at
                     ? known
-                    : database.get(database.newest(), Keys.tile(level, tile))
+                    : database.get(database.newest(), StateKeys.tile(level, tile))
                             .orElseThrow(() -> new IllegalStateException("no tile " + level + "/" + tile));
             read.put(level + "/" + tile, bytes);
             return Hash.at(bytes, at);
@@ -161,18 +163,18 @@ public final class RocksState implements StateStore {
     }
 
     @Override
-    public void begin(Tip tip, Overlay genesis) {
+    public void begin(ChainTip tip, StateOverlay genesis) {
         writer.begin(tip, genesis);
         remember(Trees.of(genesis));
     }
 
     @Override
-    public void commit(Executed block) {
+    public void commit(ExecutedBlock block) {
         commit(List.of(block), Trees.of(block.changes()));
     }
 
     /** Stores in one write exactly what a commit of each of these blocks would leave. */
-    void commit(List<Executed> blocks, Trees changes) {
+    void commit(List<ExecutedBlock> blocks, Trees changes) {
         writer.commit(blocks, changes);
         remember(changes);
     }
@@ -182,7 +184,7 @@ public final class RocksState implements StateStore {
         if (!Hash.isHex(batchId)) {
             return Optional.empty();
         }
-        return database.getSeldomPresent(database.newest(), Keys.batch(batchId))
+        return database.getSeldomPresent(database.newest(), StateKeys.batch(batchId))
                 .map(ByteBuffer::wrap)
                 .map(b -> new BatchPlace(b.getLong(), b.getLong(), b.getLong()));
     }
@@ -191,10 +193,10 @@ public final class RocksState implements StateStore {
     public Snapshot snapshot() {
         org.rocksdb.Snapshot snapshot = database.read(RocksDB::getSnapshot);
         ReadOptions reading = new ReadOptions().setSnapshot(snapshot);
-        State view = new View(reading);
+        LedgerState view = new View(reading);
         return new Snapshot() {
             @Override
-            public State state() {
+            public LedgerState state() {
                 return view;
             }
 

@@ -1,7 +1,7 @@
 package com.jitrace.chain.adapter.rocksdb;
 
-import com.jitrace.chain.block.Tip;
-import com.jitrace.chain.entry.Malformed;
+import com.jitrace.chain.block.ChainTip;
+import com.jitrace.chain.entry.MalformedStatementException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -103,7 +103,7 @@ public final class StateAudit implements AutoCloseable {
         for (Path file : list(folder)) {
             String name = name(file);
             if (name.startsWith("MANIFEST-") || name.endsWith(".log")) {
-                Optional<String> fault = RecordFile.fault(file);
+                Optional<String> fault = RocksRecordFileCheck.fault(file);
                 if (fault.isPresent()) {
                     throw new Damaged("state/" + name + ": " + fault.get());
                 }
@@ -131,11 +131,11 @@ public final class StateAudit implements AutoCloseable {
     }
 
     /** The block after which this state was written; empty if the store is empty. */
-    public Optional<Tip> tip() throws Damaged {
+    public Optional<ChainTip> tip() throws Damaged {
         try {
-            byte[] marker = db.get(Keys.MARKER);
-            return marker == null ? Optional.empty() : Optional.of(Records.tip(marker));
-        } catch (RocksDBException | Malformed | IllegalStateException | IllegalArgumentException e) {
+            byte[] marker = db.get(StateKeys.MARKER);
+            return marker == null ? Optional.empty() : Optional.of(StateValueCodec.tip(marker));
+        } catch (RocksDBException | MalformedStatementException | IllegalStateException | IllegalArgumentException e) {
             throw new Damaged("state: the marker of its block is not readable: " + e.getMessage());
         }
     }
@@ -167,17 +167,17 @@ public final class StateAudit implements AutoCloseable {
     private static Optional<String> compare(RocksIterator own, RocksIterator right) {
         int order = !own.isValid() ? 1 : !right.isValid() ? -1 : Arrays.compareUnsigned(own.key(), right.key());
         if (order < 0) {
-            String place = Keys.named(own.key());
+            String place = StateKeys.named(own.key());
             own.next();
             return Optional.of("state: surplus " + place);
         } else if (order > 0) {
-            String place = Keys.named(right.key());
+            String place = StateKeys.named(right.key());
             right.next();
             return Optional.of("state: missing " + place);
         }
         Optional<String> wrong = Arrays.equals(own.value(), right.value())
                 ? Optional.empty()
-                : Optional.of("state: wrong " + Keys.named(own.key()));
+                : Optional.of("state: wrong " + StateKeys.named(own.key()));
         own.next();
         right.next();
         return wrong;

@@ -1,14 +1,14 @@
 package com.jitrace.chain.adapter.rocksdb;
 
-import com.jitrace.chain.block.Executed;
-import com.jitrace.chain.block.Tip;
+import com.jitrace.chain.block.ChainTip;
+import com.jitrace.chain.block.ExecutedBlock;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Limits;
-import com.jitrace.chain.ledger.Overlay;
+import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.ledger.StateOverlay;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.ItemTree;
-import com.jitrace.chain.merkle.StateTree;
-import com.jitrace.chain.merkle.Tiles;
+import com.jitrace.chain.merkle.ItemMerkleTree;
+import com.jitrace.chain.merkle.MerkleTiles;
+import com.jitrace.chain.merkle.StateMerkleTree;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -24,60 +24,62 @@ final class StateWriter {
     /** The values and tree nodes that one or more blocks leave. */
     record Trees(
             Map<String, CanonicalJson> values,
-            Map<StateTree.Place, StateTree.Node> nodes,
-            Map<ItemTree.Place, ItemTree.Node> items) {
-        static Trees of(Overlay changes) {
+            Map<StateMerkleTree.Place, StateMerkleTree.Node> nodes,
+            Map<ItemMerkleTree.Place, ItemMerkleTree.Node> items) {
+        static Trees of(StateOverlay changes) {
             return new Trees(changes.values(), changes.nodes(), changes.items());
         }
     }
 
-    private final Database database;
-    private final Expiring expiries = new Expiring(Keys::expiriesBefore);
-    private final Expiring pasts = new Expiring(Keys::pastsOf);
+    private final RocksDatabase database;
+    private final ExpiringKeys expiries = new ExpiringKeys(StateKeys::expiriesBefore);
+    private final ExpiringKeys pasts = new ExpiringKeys(StateKeys::pastsOf);
 
-    StateWriter(Database database) {
+    StateWriter(RocksDatabase database) {
         this.database = database;
     }
 
-    void begin(Tip tip, Overlay genesis) {
+    void begin(ChainTip tip, StateOverlay genesis) {
         database.write((batch, db) -> {
             put(batch, Trees.of(genesis));
             putNonces(batch, genesis, tip.time());
-            batch.put(Keys.height(tip.height()), new byte[0]);
-            batch.put(Keys.MARKER, Records.tip(tip));
+            batch.put(StateKeys.height(tip.height()), new byte[0]);
+            batch.put(StateKeys.MARKER, StateValueCodec.tip(tip));
         });
     }
 
-    void commit(List<Executed> blocks, Trees changes) {
+    void commit(List<ExecutedBlock> blocks, Trees changes) {
         long time = blocks.getLast().header().time();
         database.write((batch, db) -> {
             forgetNonces(db, batch, time);
-            forgetPasts(db, batch, time - Limits.CORRECTION_AGE_MILLIS_MAX);
+            forgetPasts(db, batch, time - ChainLimits.CORRECTION_AGE_MILLIS_MAX);
             put(batch, changes);
             putTiles(batch, blocks);
-            for (Executed block : blocks) {
+            for (ExecutedBlock block : blocks) {
                 putBlock(batch, block, time);
             }
-            batch.put(Keys.MARKER, Records.tip(blocks.getLast().tip()));
+            batch.put(StateKeys.MARKER, StateValueCodec.tip(blocks.getLast().tip()));
         });
     }
 
-    private void putBlock(WriteBatch batch, Executed block, long newestTime) throws RocksDBException {
+    private void putBlock(WriteBatch batch, ExecutedBlock block, long newestTime) throws RocksDBException {
         long time = block.header().time();
         putNonces(batch, block.changes(), newestTime);
-        if (time >= newestTime - Limits.CORRECTION_AGE_MILLIS_MAX) {
+        if (time >= newestTime - ChainLimits.CORRECTION_AGE_MILLIS_MAX) {
             putPasts(batch, block.changes(), time);
         }
-        for (Executed.Placed placed : block.batches()) {
-            batch.put(Keys.batch(placed.batchId()), Records.longs(block.header().height(), placed.firstIndex(), time));
+        for (ExecutedBlock.Placed placed : block.batches()) {
+            batch.put(
+                    StateKeys.batch(placed.batchId()),
+                    StateValueCodec.longs(block.header().height(), placed.firstIndex(), time));
         }
-        batch.put(Keys.height(block.tip().height()), new byte[0]);
+        batch.put(StateKeys.height(block.tip().height()), new byte[0]);
     }
 
     private static void put(WriteBatch batch, Trees changes) throws RocksDBException {
-        put(batch, changes.values(), Keys::value, CanonicalJson::canonical);
-        put(batch, changes.nodes(), Keys::node, Records::node);
-        put(batch, changes.items(), Keys::item, Records::item);
+        put(batch, changes.values(), StateKeys::value, CanonicalJson::canonical);
+        put(batch, changes.nodes(), StateKeys::node, StateValueCodec::node);
+        put(batch, changes.items(), StateKeys::item, StateValueCodec::item);
     }
 
     private static <K, V> void put(
@@ -88,31 +90,33 @@ final class StateWriter {
         }
     }
 
-    private void putNonces(WriteBatch batch, Overlay changes, long time) throws RocksDBException {
+    private void putNonces(WriteBatch batch, StateOverlay changes, long time) throws RocksDBException {
         for (var nonce : changes.nonces().entrySet()) {
             if (nonce.getValue() < time) {
                 continue;
             }
             String name = nonce.getKey().author() + nonce.getKey().nonce();
-            batch.put(Keys.nonce(nonce.getKey().author(), nonce.getKey().nonce()), Records.longs(nonce.getValue()));
-            batch.put(Keys.expiry(nonce.getValue(), name), new byte[0]);
+            batch.put(
+                    StateKeys.nonce(nonce.getKey().author(), nonce.getKey().nonce()),
+                    StateValueCodec.longs(nonce.getValue()));
+            batch.put(StateKeys.expiry(nonce.getValue(), name), new byte[0]);
             expiries.added(nonce.getValue());
         }
     }
 
     /** Appends the new hashes to the last tile of each level. */
-    private void putTiles(WriteBatch batch, List<Executed> blocks) throws RocksDBException {
+    private void putTiles(WriteBatch batch, List<ExecutedBlock> blocks) throws RocksDBException {
         Map<TileName, ByteArrayOutputStream> tiles = new HashMap<>();
-        for (Executed block : blocks) {
-            for (Executed.TileHash hash : block.tileHashes()) {
-                TileName name = new TileName(hash.level(), hash.index() / Tiles.WIDTH);
+        for (ExecutedBlock block : blocks) {
+            for (ExecutedBlock.TileHash hash : block.tileHashes()) {
+                TileName name = new TileName(hash.level(), hash.index() / MerkleTiles.WIDTH);
                 ByteArrayOutputStream tile = tiles.computeIfAbsent(name, n -> begun(n, hash.index()));
                 tile.writeBytes(hash.hash().bytes());
             }
         }
         for (var tile : tiles.entrySet()) {
             TileName name = tile.getKey();
-            batch.put(Keys.tile(name.level(), name.tile()), tile.getValue().toByteArray());
+            batch.put(StateKeys.tile(name.level(), name.tile()), tile.getValue().toByteArray());
         }
     }
 
@@ -120,10 +124,10 @@ final class StateWriter {
 
     /** The content of a tile before the hash with this index. */
     private ByteArrayOutputStream begun(TileName name, long index) {
-        int before = (int) (index % Tiles.WIDTH) * Hash.BYTES;
-        ByteArrayOutputStream tile = new ByteArrayOutputStream(Tiles.WIDTH * Hash.BYTES);
+        int before = (int) (index % MerkleTiles.WIDTH) * Hash.BYTES;
+        ByteArrayOutputStream tile = new ByteArrayOutputStream(MerkleTiles.WIDTH * Hash.BYTES);
         if (before > 0) {
-            byte[] stored = database.get(database.newest(), Keys.tile(name.level(), name.tile()))
+            byte[] stored = database.get(database.newest(), StateKeys.tile(name.level(), name.tile()))
                     .orElseThrow(() -> new IllegalStateException("no tile " + name));
             tile.write(stored, 0, before);
         }
@@ -135,14 +139,15 @@ final class StateWriter {
         expiries.before(db, time, (key, empty) -> {
             String name = new String(key, 9, key.length - 9, StandardCharsets.US_ASCII);
             batch.delete(key);
-            batch.delete(Keys.nonce(name.substring(0, 32), name.substring(32)));
+            batch.delete(StateKeys.nonce(name.substring(0, 32), name.substring(32)));
         });
     }
 
-    private void putPasts(WriteBatch batch, Overlay changes, long time) throws RocksDBException {
-        put(batch, changes.pasts(), Keys::past, Function.identity());
+    private void putPasts(WriteBatch batch, StateOverlay changes, long time) throws RocksDBException {
+        put(batch, changes.pasts(), StateKeys::past, Function.identity());
         if (!changes.pasts().isEmpty()) {
-            batch.put(Keys.pastsOf(time), Keys.batchIds(changes.pasts().keySet()));
+            batch.put(
+                    StateKeys.pastsOf(time), StateKeys.batchIds(changes.pasts().keySet()));
             pasts.added(time);
         }
     }
@@ -151,8 +156,8 @@ final class StateWriter {
     private void forgetPasts(RocksDB db, WriteBatch batch, long time) throws RocksDBException {
         pasts.before(db, time, (key, batchIds) -> {
             batch.delete(key);
-            for (String batchId : Keys.batchIds(batchIds)) {
-                batch.delete(Keys.past(batchId));
+            for (String batchId : StateKeys.batchIds(batchIds)) {
+                batch.delete(StateKeys.past(batchId));
             }
         });
     }

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * An append-only sequence of checksummed frames, in files of limited size. A file consists of the header line {@code jitrace/v1/<kind> <chain
- * id>\n}, frames (see {@link FrameScan}) and zeros. Frames are numbered from 1 without gaps. Only frames of the last file can be
+ * id>\n}, frames (see {@link FrameFileReader}) and zeros. Frames are numbered from 1 without gaps. Only frames of the last file can be
  * written and not durable yet. One thread may write, any number may read.
  */
 final class FrameLog implements AutoCloseable {
@@ -42,7 +42,7 @@ final class FrameLog implements AutoCloseable {
     private final Growth growth;
     private final byte[] header;
     private final FrameIndex index;
-    private final OpenFiles files;
+    private final OpenFileCache files;
     private Optional<String> torn = Optional.empty();
     private Optional<String> corrupt = Optional.empty();
     private Optional<Disk.Open> out = Optional.empty();
@@ -60,7 +60,7 @@ final class FrameLog implements AutoCloseable {
         this.growth = kind.growth();
         this.header = ("jitrace/v1/" + kind.name() + " " + chainId + "\n").getBytes(StandardCharsets.US_ASCII);
         this.index = new FrameIndex(kind.firstsKept());
-        this.files = new OpenFiles(disk);
+        this.files = new OpenFileCache(disk);
     }
 
     /** Reads all frames and verifies their checksums; changes nothing. A missing folder counts as empty. */
@@ -87,7 +87,7 @@ final class FrameLog implements AutoCloseable {
             }
             Path file = folder.resolve(name);
             try (Disk.Open in = disk.open(file, Disk.Access.READ)) {
-                FrameScan scan = new FrameScan(in);
+                FrameFileReader scan = new FrameFileReader(in);
                 if (!name.equals(name(index.size() + 1)) || !scan.startsWith(header)) {
                     corrupt = Optional.of("no header of this chain, or not the file that follows: " + file);
                     return;
@@ -118,7 +118,7 @@ final class FrameLog implements AutoCloseable {
             return false;
         }
         try (Disk.Open in = disk.open(index.lastFile(), Disk.Access.READ)) {
-            return new FrameScan(in).holds(index.size() + 2, index.end());
+            return new FrameFileReader(in).holds(index.size() + 2, index.end());
         }
     }
 
@@ -129,7 +129,7 @@ final class FrameLog implements AutoCloseable {
      */
     boolean redo(long number, long first, byte[] payload) throws IOException {
         firstUnsyncedFrame = Math.min(firstUnsyncedFrame, number);
-        ByteBuffer frame = FrameScan.encode(number, first, payload);
+        ByteBuffer frame = FrameFileReader.encode(number, first, payload);
         if (number <= index.size()) {
             return frame.equals(frame(number));
         } else if (number > index.size() + 1 || !index.hasFile() || index.end() >= growth.fileBytesMax()) {
@@ -220,15 +220,15 @@ final class FrameLog implements AutoCloseable {
 
     byte[] payload(long number) throws IOException {
         ByteBuffer frame = frame(number);
-        byte[] payload = new byte[frame.capacity() - FrameScan.HEAD_BYTES];
-        frame.get(FrameScan.HEAD_BYTES, payload);
+        byte[] payload = new byte[frame.capacity() - FrameFileReader.HEAD_BYTES];
+        frame.get(FrameFileReader.HEAD_BYTES, payload);
         return payload;
     }
 
     private ByteBuffer frame(long number) throws IOException {
         ByteBuffer kept = redone.get(number);
         ByteBuffer frame = kept != null ? kept.duplicate() : files.read(index.place(number));
-        Optional<String> fault = FrameScan.fault(frame, number);
+        Optional<String> fault = FrameFileReader.fault(frame, number);
         if (fault.isPresent()) {
             throw new IOException(fault.get());
         }
@@ -282,7 +282,7 @@ final class FrameLog implements AutoCloseable {
     void write(long first, byte[] payload) throws IOException {
         prepare();
         begin("a write");
-        ByteBuffer frame = FrameScan.encode(index.size() + 1, first, payload);
+        ByteBuffer frame = FrameFileReader.encode(index.size() + 1, first, payload);
         Disk.Open file = out.orElseThrow();
         long end = index.end() + frame.capacity();
         if (end > allocated) {

@@ -1,9 +1,9 @@
 package com.jitrace.chain.adapter.segment;
 
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Malformed;
+import com.jitrace.chain.entry.MalformedStatementException;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.validator.Watermark;
+import com.jitrace.chain.validator.SigningWatermark;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -36,9 +36,9 @@ final class WatermarkFile {
     }
 
     /** NONE if there is no file; throws an IOException if it is damaged. */
-    Watermark read() throws IOException {
+    SigningWatermark read() throws IOException {
         if (!exists()) {
-            return Watermark.NONE;
+            return SigningWatermark.NONE;
         }
         try {
             CanonicalJson object = CanonicalJson.parse(content());
@@ -46,13 +46,13 @@ final class WatermarkFile {
             if (!Hash.over(content.canonical()).hex().equals(object.text("check"))) {
                 throw new IOException("the watermark's check does not fit");
             }
-            return new Watermark(
+            return new SigningWatermark(
                     content.whole("height"),
                     content.whole("size"),
                     Hash.hex(content.text("root")),
                     content.optionalWhole(EPOCH).orElse(0L),
                     content.optionalWhole(OPENS).orElse(0L));
-        } catch (Malformed | IllegalStateException | IllegalArgumentException e) {
+        } catch (MalformedStatementException | IllegalStateException | IllegalArgumentException e) {
             throw new IOException("the watermark is damaged: " + e.getMessage(), e);
         }
     }
@@ -68,7 +68,7 @@ final class WatermarkFile {
         }
     }
 
-    static byte[] content(Watermark watermark) {
+    static byte[] content(SigningWatermark watermark) {
         CanonicalJson content = CanonicalJson.EMPTY
                 .with("height", watermark.height())
                 .with("size", watermark.size())
@@ -78,7 +78,7 @@ final class WatermarkFile {
         return content.with("check", Hash.over(content.canonical()).hex()).canonical();
     }
 
-    void write(Watermark watermark) throws IOException {
+    void write(SigningWatermark watermark) throws IOException {
         byte[] bytes = content(watermark);
         try (Disk.Open out = disk.create(next)) {
             out.write(0, ByteBuffer.wrap(bytes));

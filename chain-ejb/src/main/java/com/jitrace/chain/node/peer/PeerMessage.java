@@ -1,6 +1,6 @@
 package com.jitrace.chain.node.peer;
 
-import com.jitrace.chain.entry.Refusal;
+import com.jitrace.chain.entry.BatchRefusal;
 import com.jitrace.chain.gateway.LeaderFault;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.signing.SignedBatch;
@@ -53,7 +53,7 @@ public sealed interface PeerMessage {
     }
 
     /** Refusals by batch id, for offered batches that no block will include. */
-    record Answers(Map<String, Refusal> refusals) implements PeerMessage {
+    record Answers(Map<String, BatchRefusal> refusals) implements PeerMessage {
         public Answers {
             refusals = Map.copyOf(refusals);
         }

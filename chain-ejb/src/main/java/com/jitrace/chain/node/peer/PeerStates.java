@@ -1,8 +1,8 @@
 package com.jitrace.chain.node.peer;
 
-import com.jitrace.chain.checkpoint.Certificate;
+import com.jitrace.chain.checkpoint.CheckpointCertificate;
 import com.jitrace.chain.checkpoint.ValidatorSet;
-import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.validator.Vote;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -97,7 +97,7 @@ public final class PeerStates {
     /** Whether an answer proves that there is a certified block above a log of this size. */
     public synchronized boolean provenAbove(ValidatorSet set, long size) {
         return answers.values().stream()
-                .flatMap(standing -> standing.certificate().flatMap(Certificate::parse).stream())
+                .flatMap(standing -> standing.certificate().flatMap(CheckpointCertificate::parse).stream())
                 .anyMatch(c -> c.checkpoint().size() > size && c.certifiedBy(set));
     }
 
@@ -121,7 +121,7 @@ public final class PeerStates {
         Map<String, List<String>> byText = new HashMap<>();
         int free = set.named(self).isPresent() ? 1 : 0;
         int silent = 0;
-        for (Vkey validator : set.validators()) {
+        for (VerificationKey validator : set.validators()) {
             String name = validator.name();
             if (name.equals(self)) {
                 continue;

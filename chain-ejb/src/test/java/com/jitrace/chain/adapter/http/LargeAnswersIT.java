@@ -9,17 +9,17 @@ import com.jitrace.chain.block.BlockBody;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
 import com.jitrace.chain.entry.Statement;
+import com.jitrace.chain.gateway.BatchOutcome;
+import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.gateway.CertifiedBlock;
-import com.jitrace.chain.gateway.Outcome;
-import com.jitrace.chain.gateway.Submission;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.Operators;
+import com.jitrace.chain.signing.OperatorSet;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
 import com.jitrace.chain.wiring.ChainNode;
+import com.jitrace.chain.wiring.NodeSettings;
 import com.jitrace.chain.wiring.SeedFile;
-import com.jitrace.chain.wiring.Settings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -45,23 +45,23 @@ class LargeAnswersIT {
 
     @BeforeAll
     static void aChainWithLargeBlocks() throws Exception {
-        opened = ChainNode.open(Settings.at(home));
+        opened = ChainNode.open(NodeSettings.at(home));
         Node node = opened.node();
         SecretKey operator = SeedFile.read(home.resolve("operators/op1.seed"));
         for (int block = 0; block < LARGE_BLOCKS; block++) {
             List<Statement> parties = new ArrayList<>();
             for (int i = 0; i < ENTRIES; i++) {
-                parties.add(Operators.sign(
+                parties.add(OperatorSet.sign(
                         party("party " + block + " " + i), node.genesis().chainId(), "op1", operator));
             }
             String author = "party " + block + " 0";
             SignedBatch batch = new BatchSigner(node.genesis().chainId(), id(author), id(author + " key"), key(author))
                     .sign(id("nonce " + block), System.currentTimeMillis() + 300_000, parties);
-            assertThat(node.submit(batch)).isInstanceOf(Submission.Accepted.class);
-            while (node.outcome(batch.batchId()) instanceof Outcome.Waiting) {
+            assertThat(node.submit(batch)).isInstanceOf(BatchSubmissionResult.Accepted.class);
+            while (node.outcome(batch.batchId()) instanceof BatchOutcome.Waiting) {
                 node.awaitBlockAfter(node.head().height(), 20);
             }
-            assertThat(node.outcome(batch.batchId())).isInstanceOf(Outcome.Final.class);
+            assertThat(node.outcome(batch.batchId())).isInstanceOf(BatchOutcome.Final.class);
         }
     }
 
@@ -70,8 +70,8 @@ class LargeAnswersIT {
         opened.close();
     }
 
-    private static CanonicalJson feed(ReadInterface reads, long from) {
-        Answer answer = reads.answer("GET", "/chain/blocks", "from=" + from);
+    private static CanonicalJson feed(ChainHttpApi reads, long from) {
+        HttpAnswer answer = reads.answer("GET", "/chain/blocks", "from=" + from);
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.body().length).isLessThan(ANSWER_BYTES_MAX);
         return CanonicalJson.parse(answer.body());
@@ -79,7 +79,7 @@ class LargeAnswersIT {
 
     @Test
     void aListOfLargeBlocksIsShortAndGoesOnAtNext() {
-        ReadInterface reads = new ReadInterface(opened.node());
+        ChainHttpApi reads = new ChainHttpApi(opened.node());
         List<CertifiedBlock> expected = opened.node().blocks(1, 100);
         List<Json> seen = new ArrayList<>();
         int answers = 0;
@@ -112,14 +112,14 @@ class LargeAnswersIT {
     @Test
     void oneMoreLargeAnswerThanThereArePlacesForIsToldToAskAgain() {
         Semaphore places = new Semaphore(1);
-        ReadInterface reads = new ReadInterface(opened.node(), ReadAccess.ANYBODY, places);
+        ChainHttpApi reads = new ChainHttpApi(opened.node(), ChainReadAccess.ANYBODY, places);
         while (opened.node().checkpoint().isEmpty()) {
             Thread.onSpinWait();
         }
         List<String> large = List.of("/chain/blocks", "/chain/blocks/1", "/chain/tile/entries/000.p/1");
         places.acquireUninterruptibly();
         for (String path : large) {
-            Answer busy = reads.answer("GET", path, "from=1");
+            HttpAnswer busy = reads.answer("GET", path, "from=1");
             assertThat(busy.status()).as(path).isEqualTo(503);
             assertThat(busy.headers()).as(path).containsEntry("Retry-After", "2");
         }

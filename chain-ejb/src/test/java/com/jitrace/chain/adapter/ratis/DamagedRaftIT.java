@@ -2,7 +2,7 @@ package com.jitrace.chain.adapter.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.node.propose.Ordering;
+import com.jitrace.chain.node.propose.BlockOrdering;
 import com.jitrace.chain.wiring.OwnPorts;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -36,7 +36,7 @@ class DamagedRaftIT {
                 Map.of("v1", "127.0.0.1:" + OwnPorts.next()),
                 Set.of("v1"),
                 Optional.empty()));
-        ordering.start((ofTerm, body) -> Ordering.Taking.DONE);
+        ordering.start((ofTerm, body) -> BlockOrdering.Taking.DONE);
         return ordering;
     }
 

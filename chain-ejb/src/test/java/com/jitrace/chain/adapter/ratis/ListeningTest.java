@@ -2,7 +2,7 @@ package com.jitrace.chain.adapter.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.node.propose.Ordering;
+import com.jitrace.chain.node.propose.BlockOrdering;
 import com.jitrace.chain.wiring.OwnPorts;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ class ListeningTest {
                 Set.of("v1"),
                 Optional.empty(),
                 Optional.of(listen).filter(l -> !l.equals(host))))) {
-            ordering.start((ofTerm, body) -> Ordering.Taking.DONE);
+            ordering.start((ofTerm, body) -> BlockOrdering.Taking.DONE);
             while (!ordering.leads()) {
                 assertThat(ordering.trouble()).isEmpty();
                 TimeUnit.MILLISECONDS.sleep(20);

@@ -2,7 +2,7 @@ package com.jitrace.chain.adapter.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.node.propose.Ordering;
+import com.jitrace.chain.node.propose.BlockOrdering;
 import com.jitrace.chain.wiring.OwnPorts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -64,11 +64,11 @@ final class ThreeServers implements AutoCloseable {
         BlockingQueue<String> bodies = new LinkedBlockingQueue<>();
         seen.put(name, bodies);
         running.put(name, ordering);
-        ordering.start(new Ordering.Consumer() {
+        ordering.start(new BlockOrdering.Consumer() {
             @Override
-            public Ordering.Taking ordered(long term, byte[] body) {
+            public BlockOrdering.Taking ordered(long term, byte[] body) {
                 bodies.add(new String(body, StandardCharsets.US_ASCII).strip());
-                return Ordering.Taking.DONE;
+                return BlockOrdering.Taking.DONE;
             }
 
             @Override

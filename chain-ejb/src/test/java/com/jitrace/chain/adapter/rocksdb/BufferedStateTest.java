@@ -3,15 +3,15 @@ package com.jitrace.chain.adapter.rocksdb;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.block.Tip;
-import com.jitrace.chain.entry.Limits;
+import com.jitrace.chain.block.ChainTip;
+import com.jitrace.chain.entry.ChainLimits;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.StateTree;
-import com.jitrace.chain.merkle.Tiles;
+import com.jitrace.chain.merkle.MerkleTiles;
+import com.jitrace.chain.merkle.StateMerkleTree;
 import com.jitrace.chain.node.StateStore;
 import com.jitrace.chain.node.StateStoreContract;
-import com.jitrace.chain.signing.OpenedBatch;
+import com.jitrace.chain.signing.ParsedBatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,8 +43,8 @@ class BufferedStateTest extends StateStoreContract {
             try (RocksState direct = RocksState.open(folder.resolve("direct"))) {
                 SmallBlocks blocks = new SmallBlocks(buffered, direct);
                 for (int block = 0; block < 400; block++) {
-                    blocks.passMillis(block % 20 == 0 ? Limits.CORRECTION_AGE_MILLIS_MAX / 2 : 0);
-                    OpenedBatch batch = blocks.sell(block % 150 == 7 ? BufferedState.NODE_LEAVES_MAX : 1);
+                    blocks.passMillis(block % 20 == 0 ? ChainLimits.CORRECTION_AGE_MILLIS_MAX / 2 : 0);
+                    ParsedBatch batch = blocks.sell(block % 150 == 7 ? BufferedState.NODE_LEAVES_MAX : 1);
                     String id = batch.batchId();
                     assertThat(buffered.state()
                                     .nonce(World.BRAND, batch.header().nonce()))
@@ -63,18 +63,18 @@ class BufferedStateTest extends StateStoreContract {
 
     @Test
     void aKilledProcessLeavesTheWholeStateOfABlockThatIsFewLeavesBehind() throws Exception {
-        Map<Tip, Hash> roots = new HashMap<>();
+        Map<ChainTip, Hash> roots = new HashMap<>();
         try (BufferedState running = BufferedState.forNode(folder.resolve("running"))) {
             SmallBlocks blocks = new SmallBlocks(running);
             for (int block = 0; block < 12; block++) {
                 blocks.sell(block == 0 ? BufferedState.NODE_LEAVES_MAX : 40);
-                roots.put(blocks.tip(), StateTree.root(running.state()));
+                roots.put(blocks.tip(), StateMerkleTree.root(running.state()));
                 Path killed = copy(folder.resolve("running"), folder.resolve("killed " + block));
                 try (RocksState left = RocksState.open(killed)) {
-                    Tip stored = left.tip().orElseThrow();
+                    ChainTip stored = left.tip().orElseThrow();
                     assertThat(blocks.tip().log().size() - stored.log().size())
                             .isBetween(block == 0 ? 0L : 1L, (long) BufferedState.NODE_LEAVES_MAX);
-                    assertThat(StateTree.root(left.state())).isEqualTo(roots.get(stored));
+                    assertThat(StateMerkleTree.root(left.state())).isEqualTo(roots.get(stored));
                 }
             }
         }
@@ -90,7 +90,7 @@ class BufferedStateTest extends StateStoreContract {
         return to;
     }
 
-    private record Committed(String batchId, Tip tip) {}
+    private record Committed(String batchId, ChainTip tip) {}
 
     @Test
     void anotherThreadFindsEachCommittedBlockWhileTheBufferIsWritten() throws Exception {
@@ -107,7 +107,7 @@ class BufferedStateTest extends StateStoreContract {
                 Committed known = requireNonNull(last.get());
                 assertThat(state.batch(known.batchId())).isPresent();
                 assertThat(state.state().past(known.batchId())).isPresent();
-                assertThat(Tiles.root(state.tiles(), known.tip().log().size()))
+                assertThat(MerkleTiles.root(state.tiles(), known.tip().log().size()))
                         .isEqualTo(known.tip().log().root());
             } while (!writer.isDone());
             writer.join();

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.jitrace.chain.block.Tip;
+import com.jitrace.chain.block.ChainTip;
 import com.jitrace.chain.ledger.Ledger;
-import com.jitrace.chain.ledger.Overlay;
+import com.jitrace.chain.ledger.StateOverlay;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.StateTree;
-import com.jitrace.chain.merkle.Tiles;
+import com.jitrace.chain.merkle.MerkleTiles;
+import com.jitrace.chain.merkle.StateMerkleTree;
 import com.jitrace.chain.node.StateStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -73,16 +73,16 @@ class FullStateIT {
             assertThatExceptionOfType(UncheckedIOException.class)
                     .isThrownBy(() -> {
                         for (int sold = 0; sold < SmallBlocks.ITEMS; sold += SALES_IN_A_BLOCK) {
-                            root.set(StateTree.root(state.state()));
+                            root.set(StateMerkleTree.root(state.state()));
                             blocks.sell(SALES_IN_A_BLOCK);
                         }
                     })
                     .withMessageContaining("The disk is full");
             assertThat(state.tip()).contains(blocks.tip());
-            assertThat(Tiles.root(state.tiles(), blocks.tip().log().size()))
+            assertThat(MerkleTiles.root(state.tiles(), blocks.tip().log().size()))
                     .isEqualTo(blocks.tip().log().root());
             try (StateStore.Snapshot snapshot = state.snapshot()) {
-                assertThat(StateTree.root(snapshot.state())).isEqualTo(root.get());
+                assertThat(StateMerkleTree.root(snapshot.state())).isEqualTo(root.get());
             }
         }
     }
@@ -97,15 +97,15 @@ class FullStateIT {
         World world = new World();
         Path other = small.resolve("somebody else's");
         try (RocksState state = RocksState.open(small)) {
-            Overlay start = new Overlay(state.state());
+            StateOverlay start = new StateOverlay(state.state());
             Ledger.begin(start, world.genesis);
             start.seal();
-            state.begin(Tip.before(world.genesis), start);
+            state.begin(ChainTip.before(world.genesis), start);
             useUp(other);
             assertThatExceptionOfType(UncheckedIOException.class)
                     .isThrownBy(() -> {
                         for (int i = 0; i < WRITES_MAX; i++) {
-                            state.begin(Tip.before(world.genesis), start);
+                            state.begin(ChainTip.before(world.genesis), start);
                         }
                     })
                     .withMessageContaining("The disk is full")
@@ -113,7 +113,7 @@ class FullStateIT {
         }
         Files.delete(other);
         try (RocksState state = RocksState.open(small)) {
-            assertThat(state.tip()).contains(Tip.before(world.genesis));
+            assertThat(state.tip()).contains(ChainTip.before(world.genesis));
         }
     }
 }

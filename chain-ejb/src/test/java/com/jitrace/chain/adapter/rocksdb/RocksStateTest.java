@@ -3,10 +3,10 @@ package com.jitrace.chain.adapter.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import com.jitrace.chain.block.Tip;
+import com.jitrace.chain.block.ChainTip;
 import com.jitrace.chain.ledger.Ledger;
-import com.jitrace.chain.ledger.Overlay;
-import com.jitrace.chain.ledger.State;
+import com.jitrace.chain.ledger.LedgerState;
+import com.jitrace.chain.ledger.StateOverlay;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.node.StateStore;
 import com.jitrace.chain.node.StateStoreContract;
@@ -39,10 +39,10 @@ class RocksStateTest extends StateStoreContract {
     }
 
     private static void begin(StateStore state, World world) {
-        Overlay start = new Overlay(state.state());
+        StateOverlay start = new StateOverlay(state.state());
         Ledger.begin(start, world.genesis);
         start.seal();
-        state.begin(Tip.before(world.genesis), start);
+        state.begin(ChainTip.before(world.genesis), start);
     }
 
     /** Without the exception these calls would end the JVM, and this test with it. */
@@ -52,7 +52,7 @@ class RocksStateTest extends StateStoreContract {
         StateStore state = RocksState.open(folder.resolve("closed"));
         begin(state, world);
         StateStore.Snapshot snapshot = state.snapshot();
-        State newest = state.state();
+        LedgerState newest = state.state();
         state.close();
         List<ThrowingCallable> uses = List.of(
                 () -> newest.nonce("a", "b"),
@@ -105,10 +105,10 @@ class RocksStateTest extends StateStoreContract {
     void onlyDamageIsAnsweredWithMakingTheStateAgain() {
         Status full = new Status(Status.Code.IOError, Status.SubCode.NoSpace, "No space left on device");
         Status damaged = new Status(Status.Code.Corruption, Status.SubCode.None, "block checksum mismatch");
-        assertThat(Database.remedy(new RocksDBException(full)))
+        assertThat(RocksDatabase.remedy(new RocksDBException(full)))
                 .contains("disk is full")
                 .doesNotContain("remove");
-        assertThat(Database.remedy(new RocksDBException(damaged))).contains("remove its folder chain/state");
+        assertThat(RocksDatabase.remedy(new RocksDBException(damaged))).contains("remove its folder chain/state");
     }
 
     @Test
@@ -117,10 +117,10 @@ class RocksStateTest extends StateStoreContract {
         Path other = folder.resolve("other");
         try (StateStore state = RocksState.open(other)) {
             begin(state, world);
-            assertThat(state.tip()).contains(Tip.before(world.genesis));
+            assertThat(state.tip()).contains(ChainTip.before(world.genesis));
         }
         try (RocksDB raw = RocksDB.open(other.toString())) {
-            raw.delete(Keys.height(0));
+            raw.delete(StateKeys.height(0));
         }
         try (StateStore state = RocksState.open(other)) {
             assertThat(state.tip()).isEmpty();

@@ -3,18 +3,18 @@ package com.jitrace.chain.adapter.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.block.BlockBuilder;
-import com.jitrace.chain.block.Executed;
-import com.jitrace.chain.block.Tip;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Place;
-import com.jitrace.chain.entry.Release;
-import com.jitrace.chain.entry.Sell;
+import com.jitrace.chain.block.ChainTip;
+import com.jitrace.chain.block.ExecutedBlock;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventPlace;
+import com.jitrace.chain.entry.ReleaseStatement;
+import com.jitrace.chain.entry.SellStatement;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.ledger.Ledger;
-import com.jitrace.chain.ledger.Overlay;
+import com.jitrace.chain.ledger.StateOverlay;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.node.StateStore;
-import com.jitrace.chain.signing.OpenedBatch;
+import com.jitrace.chain.signing.ParsedBatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,24 +26,24 @@ final class SmallBlocks {
 
     private final World world = new World();
     private final List<StateStore> stores;
-    private Tip tip = Tip.before(World.GENESIS);
+    private ChainTip tip = ChainTip.before(World.GENESIS);
     private int sold;
 
     SmallBlocks(StateStore... stores) {
         this.stores = List.of(stores);
         for (StateStore store : stores) {
-            Overlay start = new Overlay(store.state());
+            StateOverlay start = new StateOverlay(store.state());
             Ledger.begin(start, World.GENESIS);
             start.seal();
             store.begin(tip, start);
         }
         commit(World.approved(World.party("brand")));
         commit(World.approved(World.licence(ITEMS)), World.product(), World.issue(World.REF, ITEMS));
-        commit(new Release(World.items(0, ITEMS - 1), Optional.empty(), Details.none()));
+        commit(new ReleaseStatement(World.items(0, ITEMS - 1), Optional.empty(), EventDetails.none()));
     }
 
     /** The tip of the last block whose commit succeeded. */
-    Tip tip() {
+    ChainTip tip() {
         return tip;
     }
 
@@ -52,20 +52,20 @@ final class SmallBlocks {
     }
 
     /** Commits a block that sells the next items, each in an entry of its own. */
-    OpenedBatch sell(int count) {
-        Details inParis = Details.none().withPlace(Place.of("FR-IDF"));
+    ParsedBatch sell(int count) {
+        EventDetails inParis = EventDetails.none().withPlace(EventPlace.of("FR-IDF"));
         Statement[] sales = IntStream.range(sold, sold + count)
-                .mapToObj(item -> new Sell(World.items(item, item), inParis))
+                .mapToObj(item -> new SellStatement(World.items(item, item), inParis))
                 .toArray(Statement[]::new);
         sold += count;
         return commit(sales);
     }
 
-    private OpenedBatch commit(Statement... statements) {
-        OpenedBatch batch = ((OpenedBatch.Opened)
-                        OpenedBatch.open(world.batch("brand", statements), World.GENESIS.chainId()))
+    private ParsedBatch commit(Statement... statements) {
+        ParsedBatch batch = ((ParsedBatch.Opened)
+                        ParsedBatch.open(world.batch("brand", statements), World.GENESIS.chainId()))
                 .batch();
-        List<Executed> blocks = new ArrayList<>();
+        List<ExecutedBlock> blocks = new ArrayList<>();
         for (StateStore store : stores) {
             BlockBuilder draft = new BlockBuilder(world.ledger, tip, store.state(), world.time);
             assertThat(draft.add(batch)).isInstanceOf(BlockBuilder.Added.class);
@@ -73,7 +73,7 @@ final class SmallBlocks {
             store.commit(blocks.getLast());
         }
         assertThat(blocks)
-                .extracting(Executed::header)
+                .extracting(ExecutedBlock::header)
                 .containsOnly(blocks.getFirst().header());
         tip = blocks.getLast().tip();
         world.time++;

@@ -47,7 +47,7 @@ class FullDiskIT {
         Path other = Files.write(small.resolve("somebody else's"), filler);
         byte[] body = new byte[100_000];
         long height;
-        try (SegmentBlocks blocks = SegmentBlocks.open(small, CHAIN)) {
+        try (SegmentBlockStore blocks = SegmentBlockStore.open(small, CHAIN)) {
             blocks.makeDurable();
             assertThatIOException()
                     .isThrownBy(() -> {
@@ -62,7 +62,7 @@ class FullDiskIT {
             assertThatIOException().isThrownBy(() -> blocks.append(height + 1, body));
         }
         // 100 blocks do not fit; now there is room for a few more
-        try (SegmentBlocks blocks = SegmentBlocks.open(small, CHAIN)) {
+        try (SegmentBlockStore blocks = SegmentBlockStore.open(small, CHAIN)) {
             assertThat(blocks.haltReason()).isEmpty();
             assertThat(blocks.height()).isEqualTo(height);
             blocks.makeDurable();

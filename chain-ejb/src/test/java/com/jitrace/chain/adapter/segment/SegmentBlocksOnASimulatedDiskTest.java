@@ -1,14 +1,14 @@
 package com.jitrace.chain.adapter.segment;
 
-import com.jitrace.chain.node.Blocks;
-import com.jitrace.chain.node.BlocksContract;
+import com.jitrace.chain.node.BlockStore;
+import com.jitrace.chain.node.BlockStoreContract;
 import java.util.Random;
 
-class SegmentBlocksOnASimulatedDiskTest extends BlocksContract {
+class SegmentBlocksOnASimulatedDiskTest extends BlockStoreContract {
     private final SimulatedDisk disk = new SimulatedDisk(new Random(1));
 
     @Override
-    protected Blocks open() {
+    protected BlockStore open() {
         return disk.blocks("a".repeat(64));
     }
 

@@ -61,8 +61,8 @@ public final class SimulatedDisk implements Disk {
     }
 
     /** The node's blocks on this disk, in small files. */
-    public SegmentBlocks blocks(String chainId) {
-        return SegmentBlocks.open(this, FOLDER, chainId, SMALL);
+    public SegmentBlockStore blocks(String chainId) {
+        return SegmentBlockStore.open(this, FOLDER, chainId, SMALL);
     }
 
     /** Makes an operation fail, after this many successful ones. */

@@ -3,9 +3,9 @@ package com.jitrace.chain.node.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.checkpoint.CheckpointText;
-import com.jitrace.chain.checkpoint.SignatureLine;
+import com.jitrace.chain.checkpoint.NoteSignatureLine;
 import com.jitrace.chain.checkpoint.ValidatorSet;
-import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.validator.Vote;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class PeerStatesTest {
     private static final long NOW = World.START;
     private static final ValidatorSet SET = new ValidatorSet(Stream.of("v1", "v2", "v3", "v4")
-            .map(name -> new Vkey(name, World.publicKey(name)))
+            .map(name -> new VerificationKey(name, World.publicKey(name)))
             .toList());
 
     private final PeerStates standings = new PeerStates();
@@ -29,7 +29,7 @@ class PeerStatesTest {
 
     private void says(String name, long clock, String root) {
         CheckpointText text = new CheckpointText("test/x", 99, Hash.hex(World.hash(root)));
-        Vote vote = new Vote(text, SignatureLine.sign(text.text(), name, World.key(name)));
+        Vote vote = new Vote(text, NoteSignatureLine.sign(text.text(), name, World.key(name)));
         standings.hear(
                 name,
                 new PeerMessage.Standing(7, Optional.empty(), clock, Optional.of(vote.note()), 0, standings.round()),

@@ -24,8 +24,8 @@ final class CouncilBugs {
                 bug(
                         "stub: verify",
                         "signing/PublicKey.java",
-                        "        Optional<NativeVerifier> faster = NativeVerifier.ready();\n",
-                        "        Optional<NativeVerifier> faster = Optional.empty();\n"
+                        "        Optional<NativeSignatureVerifier> faster = NativeSignatureVerifier.ready();\n",
+                        "        Optional<NativeSignatureVerifier> faster = Optional.empty();\n"
                                 + "        if (faster.isEmpty()) return Arrays.equals(Arrays.copyOf(signature, 32),"
                                 + " com.jitrace.chain.merkle.Hash.over(raw, message).bytes());\n"));
     }
@@ -53,28 +53,28 @@ final class CouncilBugs {
                         Promise.C9),
                 bug(
                         "one validator's word proves two blocks",
-                        "node/LeaderWatch.java",
+                        "node/FaultyLeaderDetector.java",
                         "differing > set.faulty()",
                         "differing > 0",
                         Promise.C7,
                         Promise.C9),
                 bug(
                         "the ordering is not told whom to shun",
-                        "node/LeaderWatch.java",
+                        "node/FaultyLeaderDetector.java",
                         "shun(barred)",
                         "shun(Set.of())",
                         Promise.C7,
                         Promise.C9),
                 bug(
                         "a waiting batch is not shown to the others",
-                        "node/OldestBatch.java",
+                        "node/OldestBatchTimer.java",
                         "share(batch);",
                         "",
                         Promise.C7,
                         Promise.C9),
                 bug(
                         "any block excuses a leader",
-                        "node/LeaderWatch.java",
+                        "node/FaultyLeaderDetector.java",
                         "block.halfFull()",
                         "true",
                         Promise.C7,
@@ -120,28 +120,28 @@ final class CouncilBugs {
                         Promise.C3),
                 bug(
                         "a signer is counted twice",
-                        "checkpoint/Certificate.java",
+                        "checkpoint/CheckpointCertificate.java",
                         "return signers(set).size() >= set.quorum();",
                         "return lines.stream().filter(l -> signers(set).contains(l.name())).count() >= set.quorum();",
                         Promise.C1,
                         Promise.C3),
                 bug(
                         "a vote is not verified",
-                        "validator/Votes.java",
+                        "validator/VoteTracker.java",
                         "if (needed && claim.signed()) {",
                         "if (needed) {",
                         Promise.C1,
                         Promise.C3),
                 bug(
                         "one vote less makes a certificate",
-                        "validator/Votes.java",
+                        "validator/VoteTracker.java",
                         "        int quorum = set.quorum();\n",
                         "        int quorum = set.quorum() - 1;\n",
                         Promise.C1,
                         Promise.C3),
                 bug(
                         "votes for any block count together",
-                        "validator/Votes.java",
+                        "validator/VoteTracker.java",
                         "if (claim.vote.text().equals(text))",
                         "if (claim.vote.text().size() >= text.size())",
                         Promise.C1,
@@ -157,7 +157,7 @@ final class CouncilBugs {
                         Promise.C12),
                 bug(
                         "a vote is forgotten at a restart",
-                        "node/Chain.java",
+                        "node/BlockPipeline.java",
                         "if (haltReason.isEmpty() && blocks.height() > tip().height()) {",
                         "if (haltReason.isEmpty() && blocks.height() < 0) {",
                         Promise.C1,
@@ -174,16 +174,16 @@ final class CouncilBugs {
                         Promise.C12),
                 bug(
                         "a vote leaves the watermark where it was",
-                        "node/Chain.java",
+                        "node/BlockPipeline.java",
                         "blocks.append(block.firstIndex(), body, mark)",
                         "blocks.append(block.firstIndex(), body)",
                         Promise.C6,
                         Promise.C12),
                 bug(
                         "a block is shown with this node's vote alone",
-                        "node/Chain.java",
+                        "node/BlockPipeline.java",
                         "        count();\n        if (pending",
-                        "        settle(block, new Certificate(text, java.util.List.of(vote.line())));\n        if (pending",
+                        "        settle(block, new CheckpointCertificate(text, java.util.List.of(vote.line())));\n        if (pending",
                         Promise.C1,
                         Promise.C3),
                 bug(
@@ -201,13 +201,13 @@ final class CouncilBugs {
                         Promise.values()),
                 bug(
                         "a block is replaced without writing down by what",
-                        "adapter/segment/SegmentBlocks.java",
+                        "adapter/segment/SegmentBlockStore.java",
                         "        replacementFile.write(replacement);\n",
                         "",
                         Promise.C12),
                 bug(
                         "a certified block is put behind the one it replaces",
-                        "node/BlockAdoption.java",
+                        "node/BlockCatchUp.java",
                         "if (blocks.height() > chain.tip().height()) {\n            LOG",
                         "if (blocks.height() < 0) {\n            LOG",
                         Promise.C1,
@@ -239,13 +239,13 @@ final class CouncilBugs {
                         Promise.C9),
                 bug(
                         "a change of the validators counts one block too early",
-                        "ledger/Validators.java",
+                        "ledger/ValidatorSetState.java",
                         "BLOCKS_AHEAD = 2;",
                         "BLOCKS_AHEAD = 1;",
                         Promise.C3),
                 bug(
                         "a change of the validators counts one block too late",
-                        "ledger/Validators.java",
+                        "ledger/ValidatorSetState.java",
                         "orElse(0L) > height;",
                         "orElse(0L) >= height;",
                         Promise.C3),
@@ -275,15 +275,15 @@ final class CouncilBugs {
                         Promise.C12),
                 bug(
                         "who is no validator any more votes on",
-                        "node/Identity.java",
+                        "node/NodeIdentity.java",
                         "return set.named(name)\n",
-                        "return Optional.of(new Vkey(name, voteKeys.get(0).publicKey()))\n",
+                        "return Optional.of(new VerificationKey(name, voteKeys.get(0).publicKey()))\n",
                         Promise.C6,
                         Promise.C3,
                         Promise.C9),
                 bug(
                         "a vote is signed with the key that was there first",
-                        "node/Identity.java",
+                        "node/NodeIdentity.java",
                         "                        .filter(k -> k.publicKey().equals(v.key()))\n",
                         "",
                         Promise.C6,
@@ -291,7 +291,7 @@ final class CouncilBugs {
                         Promise.C9),
                 bug(
                         "a settlement forgets the f + 1 votes and frees the height",
-                        "epoch/Settlement.java",
+                        "epoch/HeightSettlement.java",
                         "                .filter(e -> e.getValue() > old.faulty())\n",
                         "                .filter(e -> e.getValue() > 9)\n",
                         Promise.C1,
@@ -299,7 +299,7 @@ final class CouncilBugs {
                         Promise.C12),
                 bug(
                         "who reported goes on in the old epoch",
-                        "validator/Watermark.java",
+                        "validator/SigningWatermark.java",
                         "Math.max(opens, at + 1)",
                         "opens",
                         Promise.C1,
@@ -322,7 +322,7 @@ final class CouncilBugs {
                         Promise.values()),
                 bug(
                         "a block is called final before its certificate is durable",
-                        "node/Chain.java",
+                        "node/BlockPipeline.java",
                         "            blocks.sync();\n",
                         "            if (alone) throw new IOException();\n",
                         Promise.C4));

@@ -1,10 +1,10 @@
 package com.jitrace.chain.simulation.council;
 
 import com.jitrace.chain.checkpoint.Genesis;
-import com.jitrace.chain.entry.Product;
+import com.jitrace.chain.entry.ProductStatement;
 import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.gateway.Outcome;
-import com.jitrace.chain.gateway.Submission;
+import com.jitrace.chain.gateway.BatchOutcome;
+import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.signing.BatchSigner;
 import com.jitrace.chain.signing.SignedBatch;
@@ -29,8 +29,8 @@ final class Customers {
     private final Genesis genesis;
     private final Member.Now now;
     private final List<SignedBatch> sent = new ArrayList<>();
-    private final Map<String, Outcome.Final> finals = new HashMap<>();
-    private final Map<String, Map<String, Outcome.Final>> toldBy = new HashMap<>();
+    private final Map<String, BatchOutcome.Final> finals = new HashMap<>();
+    private final Map<String, Map<String, BatchOutcome.Final>> toldBy = new HashMap<>();
     private final Set<String> ids = new HashSet<>();
     private int numbers;
     private Optional<SignedBatch> good = Optional.empty();
@@ -67,7 +67,7 @@ final class Customers {
         Statement statement = number % 7 == 0
                 ? INTRODUCTIONS.computeIfAbsent(
                         genesis.chainId(), id -> World.approved(World.party("brand"), genesis.chainId()))
-                : new Product(
+                : new ProductStatement(
                         World.id("product " + number),
                         Optional.empty(),
                         Optional.empty(),
@@ -87,8 +87,8 @@ final class Customers {
 
     void submit(Member node, SignedBatch batch) {
         node.act(() -> {
-            Submission answer = node.gateway().submit(batch);
-            if (answer instanceof Submission.Refused refused) {
+            BatchSubmissionResult answer = node.gateway().submit(batch);
+            if (answer instanceof BatchSubmissionResult.Refused refused) {
                 // a node that does not have the block yet may refuse a repeated batch
                 boolean there = finals.containsKey(batch.batchId())
                         && finals.get(batch.batchId()).height()
@@ -124,10 +124,10 @@ final class Customers {
     /** Asks one node for the outcome of every batch. */
     void look(Member node) {
         for (String id : ids) {
-            Map<String, Outcome.Final> told = toldBy.computeIfAbsent(node.name, n -> new HashMap<>());
-            Outcome outcome = node.gateway().outcome(id);
-            if (outcome instanceof Outcome.Final place) {
-                Outcome.Final before = finals.putIfAbsent(id, place);
+            Map<String, BatchOutcome.Final> told = toldBy.computeIfAbsent(node.name, n -> new HashMap<>());
+            BatchOutcome outcome = node.gateway().outcome(id);
+            if (outcome instanceof BatchOutcome.Final place) {
+                BatchOutcome.Final before = finals.putIfAbsent(id, place);
                 BrokenPromise.unless(
                         before == null || before.equals(place),
                         Promise.C5,

@@ -2,10 +2,10 @@ package com.jitrace.chain.simulation.council;
 
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.ValidatorSet;
-import com.jitrace.chain.checkpoint.Vkey;
-import com.jitrace.chain.entry.ValidatorChange;
+import com.jitrace.chain.checkpoint.VerificationKey;
+import com.jitrace.chain.entry.ValidatorChangeStatement;
 import com.jitrace.chain.ledger.World;
-import com.jitrace.chain.signing.Operators;
+import com.jitrace.chain.signing.OperatorSet;
 import com.jitrace.chain.signing.SignedBatch;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,19 +57,20 @@ final class Governors {
     }
 
     private void decide() {
-        List<Vkey> now = record.latest().validators();
-        List<ValidatorChange> choices = new ArrayList<>();
-        for (Vkey old : now) {
-            List<Vkey> without = now.stream().filter(v -> !v.equals(old)).toList();
+        List<VerificationKey> now = record.latest().validators();
+        List<ValidatorChangeStatement> choices = new ArrayList<>();
+        for (VerificationKey old : now) {
+            List<VerificationKey> without =
+                    now.stream().filter(v -> !v.equals(old)).toList();
             if (bearable(without)) {
                 choices.add(change(Optional.empty(), Optional.of(old.name())));
             }
         }
         for (Member member : members) {
-            Optional<Vkey> key = newKey(member);
+            Optional<VerificationKey> key = newKey(member);
             boolean named = now.stream().anyMatch(v -> v.name().equals(member.name));
             if (!named && member.liar.isEmpty() && !member.wiped() && key.isPresent() && now.size() < SIZE_MAX) {
-                choices.add(change(key.map(Vkey::text), Optional.empty()));
+                choices.add(change(key.map(VerificationKey::text), Optional.empty()));
             }
         }
         if (!choices.isEmpty()) {
@@ -77,32 +78,32 @@ final class Governors {
         }
     }
 
-    private ValidatorChange change(Optional<String> add, Optional<String> remove) {
-        return new ValidatorChange(List.of(), add, remove, record.changes() + 1);
+    private ValidatorChangeStatement change(Optional<String> add, Optional<String> remove) {
+        return new ValidatorChangeStatement(List.of(), add, remove, record.changes() + 1);
     }
 
     /** The next key with this name that no validator set has ever contained. */
-    private Optional<Vkey> newKey(Member member) {
+    private Optional<VerificationKey> newKey(Member member) {
         return Member.voteKeys(member.name).stream()
-                .map(k -> new Vkey(member.name, k.publicKey()))
+                .map(k -> new VerificationKey(member.name, k.publicKey()))
                 .filter(v -> !record.used(v))
                 .findFirst();
     }
 
-    private void sign(ValidatorChange change) {
-        List<Vkey> next = new ArrayList<>(record.latest().validators());
-        change.add().flatMap(Vkey::parse).ifPresent(next::add);
+    private void sign(ValidatorChangeStatement change) {
+        List<VerificationKey> next = new ArrayList<>(record.latest().validators());
+        change.add().flatMap(VerificationKey::parse).ifPresent(next::add);
         change.remove().ifPresent(name -> next.removeIf(v -> v.name().equals(name)));
-        SignedBatch batch = customers.signed(Operators.sign(change, genesis.chainId(), "op1", World.key("operator")));
+        SignedBatch batch = customers.signed(OperatorSet.sign(change, genesis.chainId(), "op1", World.key("operator")));
         open = Optional.of(new Signed(batch, new ValidatorSet(next), change.seq()));
     }
 
     /** Whether a set tolerates the Byzantine and lost validators in it. */
-    private boolean bearable(List<Vkey> set) {
+    private boolean bearable(List<VerificationKey> set) {
         return set.size() >= SIZE_MIN && bad(set) <= (set.size() - 1) / 3;
     }
 
-    private long bad(List<Vkey> set) {
+    private long bad(List<VerificationKey> set) {
         return members.stream()
                 .filter(m -> m.liar.isPresent() || m.wiped())
                 .filter(m -> set.stream().anyMatch(v -> v.name().equals(m.name)))

@@ -2,14 +2,14 @@ package com.jitrace.chain.simulation.council;
 
 import com.jitrace.chain.block.BlockBody;
 import com.jitrace.chain.block.BlockBuilder;
-import com.jitrace.chain.block.Executed;
-import com.jitrace.chain.block.Tip;
-import com.jitrace.chain.checkpoint.Certificate;
+import com.jitrace.chain.block.ChainTip;
+import com.jitrace.chain.block.ExecutedBlock;
+import com.jitrace.chain.checkpoint.CheckpointCertificate;
 import com.jitrace.chain.checkpoint.CheckpointText;
-import com.jitrace.chain.checkpoint.SignatureLine;
+import com.jitrace.chain.checkpoint.NoteSignatureLine;
 import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.entry.BlockHeader;
-import com.jitrace.chain.ledger.InForce;
+import com.jitrace.chain.ledger.ActiveValidators;
 import com.jitrace.chain.ledger.Ledger;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.merkle.Hash;
@@ -48,8 +48,8 @@ final class Liar {
 
     /** Acts as the leader: proposes the same body to all, different valid bodies, an invalid one, or nothing. */
     void propose(byte[] body) {
-        Optional<Executed> one = variant(1);
-        Optional<Executed> other = variant(7);
+        Optional<ExecutedBlock> one = variant(1);
+        Optional<ExecutedBlock> other = variant(7);
         switch (chance.nextInt(6)) {
             case 0 -> self.log().add(body);
             case 1, 2 -> {
@@ -70,10 +70,10 @@ final class Liar {
         return names.get(chance.nextInt(names.size()));
     }
 
-    private void split(Executed one, Executed other) {
+    private void split(ExecutedBlock one, ExecutedBlock other) {
         Map<String, byte[]> bodies = new HashMap<>();
         for (String name : self.names()) {
-            Executed its = chance.nextBoolean() ? one : other;
+            ExecutedBlock its = chance.nextBoolean() ? one : other;
             bodies.put(name, its.body());
             self.shared.wires().post(self.name, name, Deceit.received(self.term(), its.body()));
             votes.put(name, vote(its.tip().checkpoint(self.shared.genesis().origin())));
@@ -82,15 +82,15 @@ final class Liar {
     }
 
     private Vote vote(CheckpointText text) {
-        return new Vote(text, SignatureLine.sign(text.text(), self.name, voteKey()));
+        return new Vote(text, NoteSignatureLine.sign(text.text(), self.name, voteKey()));
     }
 
     /** A valid empty block above this node's tip. */
-    Optional<Executed> variant(long later) {
+    Optional<ExecutedBlock> variant(long later) {
         return self.state.tip().map(tip -> {
             long time = Math.max(self.millis(), tip.time() + 1) + later;
             Ledger credulous = new Ledger((batch, key) -> true, self.epochs());
-            InForce named = credulous.named(self.state.state(), tip.height() + 1);
+            ActiveValidators named = credulous.named(self.state.state(), tip.height() + 1);
             return new BlockBuilder(credulous, tip, self.state.state(), time)
                     .close(named.epoch(), self.name, named.set().hash().hex());
         });
@@ -171,20 +171,20 @@ final class Liar {
     }
 
     private Vote withAnotherKey(CheckpointText text) {
-        return new Vote(text, SignatureLine.sign(text.text(), self.name, Member.key("nobody")));
+        return new Vote(text, NoteSignatureLine.sign(text.text(), self.name, Member.key("nobody")));
     }
 
     private Vote inAnothersName(CheckpointText text) {
-        return new Vote(text, SignatureLine.sign(text.text(), peer(), voteKey()));
+        return new Vote(text, NoteSignatureLine.sign(text.text(), peer(), voteKey()));
     }
 
     /** A certificate for a block that does not exist, with a signature line for every validator. */
     private String ofNothing() {
         CheckpointText text = invented();
-        return new Certificate(
+        return new CheckpointCertificate(
                         text,
                         self.shared.genesis().validators().stream()
-                                .map(v -> SignatureLine.sign(text.text(), v.name(), voteKey()))
+                                .map(v -> NoteSignatureLine.sign(text.text(), v.name(), voteKey()))
                                 .toList())
                 .note();
     }
@@ -194,7 +194,7 @@ final class Liar {
     }
 
     private CheckpointText invented() {
-        long size = self.state.tip().map(Tip::log).map(log -> log.size()).orElse(0L) + 1 + chance.nextInt(3);
+        long size = self.state.tip().map(ChainTip::log).map(log -> log.size()).orElse(0L) + 1 + chance.nextInt(3);
         return new CheckpointText(
                 self.shared.genesis().origin(), size, Hash.hex(World.hash("root " + chance.nextInt(3))));
     }
@@ -203,19 +203,19 @@ final class Liar {
         List<PeerMessage.Certified> blocks = new ArrayList<>();
         truth.blocks().forEach(b -> blocks.add(chance.nextInt(3) == 0 ? forged(b) : b));
         Optional<byte[]> waiting =
-                chance.nextInt(3) == 0 ? variant(chance.nextInt(90)).map(Executed::body) : truth.waiting();
+                chance.nextInt(3) == 0 ? variant(chance.nextInt(90)).map(ExecutedBlock::body) : truth.waiting();
         return new PeerMessage.Blocks(blocks, waiting);
     }
 
     /** An invalid certificate: with too few lines, with a repeated line, or for another block. */
     private PeerMessage.Certified forged(PeerMessage.Certified truth) {
         ValidatorSet set = self.shared.genesis().validatorSet();
-        Optional<Certificate> certificate = Certificate.parse(truth.note());
+        Optional<CheckpointCertificate> certificate = CheckpointCertificate.parse(truth.note());
         if (certificate.isEmpty()) {
             return truth;
         }
         CheckpointText text = certificate.get().checkpoint();
-        List<SignatureLine> lines = new ArrayList<>();
+        List<NoteSignatureLine> lines = new ArrayList<>();
         switch (chance.nextInt(4)) {
             case 0 ->
                 lines.addAll(certificate
@@ -226,23 +226,24 @@ final class Liar {
                                 Math.min(set.quorum(), certificate.get().lines().size()) - 1));
             case 1 -> {
                 for (int i = 0; i < set.quorum(); i++) {
-                    lines.add(SignatureLine.sign(text.text(), self.name, voteKey()));
+                    lines.add(NoteSignatureLine.sign(text.text(), self.name, voteKey()));
                 }
             }
             case 2 -> {
                 // a valid certificate, but for another block
-                return new PeerMessage.Certified(variant(5).map(Executed::body).orElse(truth.body()), truth.note());
+                return new PeerMessage.Certified(
+                        variant(5).map(ExecutedBlock::body).orElse(truth.body()), truth.note());
             }
             default -> {
-                Optional<Executed> own = variant(3);
+                Optional<ExecutedBlock> own = variant(3);
                 if (own.isPresent()) {
                     CheckpointText other =
                             own.get().tip().checkpoint(self.shared.genesis().origin());
-                    set.validators().forEach(v -> lines.add(SignatureLine.sign(other.text(), v.name(), voteKey())));
-                    return new PeerMessage.Certified(own.get().body(), new Certificate(other, lines).note());
+                    set.validators().forEach(v -> lines.add(NoteSignatureLine.sign(other.text(), v.name(), voteKey())));
+                    return new PeerMessage.Certified(own.get().body(), new CheckpointCertificate(other, lines).note());
                 }
             }
         }
-        return new PeerMessage.Certified(truth.body(), new Certificate(text, lines).note());
+        return new PeerMessage.Certified(truth.body(), new CheckpointCertificate(text, lines).note());
     }
 }

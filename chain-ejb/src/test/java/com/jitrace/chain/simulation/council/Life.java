@@ -3,7 +3,7 @@ package com.jitrace.chain.simulation.council;
 import com.jitrace.chain.adapter.segment.SimulatedDisk.Fault;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.ValidatorSet;
-import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.simulation.BrokenPromise;
 import com.jitrace.chain.simulation.Promise;
@@ -89,7 +89,8 @@ final class Life {
                 List.of(new Genesis.Operator("op1", World.publicKey("operator"))),
                 1,
                 new ValidatorSet(IntStream.rangeClosed(1, n)
-                        .mapToObj(i -> new Vkey("v" + i, Member.key("v" + i).publicKey()))
+                        .mapToObj(i ->
+                                new VerificationKey("v" + i, Member.key("v" + i).publicKey()))
                         .toList()));
     }
 

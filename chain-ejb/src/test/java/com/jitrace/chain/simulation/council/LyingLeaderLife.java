@@ -1,8 +1,8 @@
 package com.jitrace.chain.simulation.council;
 
 import com.jitrace.chain.checkpoint.Genesis;
-import com.jitrace.chain.checkpoint.Vkey;
-import com.jitrace.chain.gateway.Outcome;
+import com.jitrace.chain.checkpoint.VerificationKey;
+import com.jitrace.chain.gateway.BatchOutcome;
 import com.jitrace.chain.simulation.BrokenPromise;
 import com.jitrace.chain.simulation.Promise;
 import java.io.IOException;
@@ -36,7 +36,8 @@ final class LyingLeaderLife {
         this.chance = new SplittableRandom(seed);
         this.kind = Deceit.Kind.values()[(int) (seed % Deceit.Kind.values().length)];
         Genesis genesis = Life.genesis(Life.SIZES[chance.nextInt(Life.SIZES.length)]);
-        List<String> names = genesis.validators().stream().map(Vkey::name).toList();
+        List<String> names =
+                genesis.validators().stream().map(VerificationKey::name).toList();
         this.shared = new Member.Shared(
                 genesis, names, chance, new Logs(), new Wires(chance), new Record(genesis), new Member.Now());
         this.log = shared.logs().of(0);
@@ -66,7 +67,7 @@ final class LyingLeaderLife {
         liar.deceit = Optional.of(new Deceit(liar, kind));
         String good = customers.sendOnlyTheGood(oneOf(honest));
         int turns = 0;
-        while (!honest.stream().allMatch(m -> m.gateway().outcome(good) instanceof Outcome.Final)) {
+        while (!honest.stream().allMatch(m -> m.gateway().outcome(good) instanceof BatchOutcome.Final)) {
             BrokenPromise.unless(
                     ++turns <= TURNS_TO_FINAL_MAX, Promise.C9, kind + " by " + liar.name + " stops an honest batch");
             if (turns % HONEST_TURNS == 0) {

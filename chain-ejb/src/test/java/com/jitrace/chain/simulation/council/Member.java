@@ -3,24 +3,24 @@ package com.jitrace.chain.simulation.council;
 import com.jitrace.chain.adapter.segment.PowerCut;
 import com.jitrace.chain.adapter.segment.SimulatedDisk;
 import com.jitrace.chain.block.BlockBody;
-import com.jitrace.chain.block.Tip;
+import com.jitrace.chain.block.ChainTip;
 import com.jitrace.chain.checkpoint.Genesis;
-import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.epoch.EpochDocument;
-import com.jitrace.chain.epoch.Epochs;
+import com.jitrace.chain.epoch.EpochDocuments;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.node.Archive;
-import com.jitrace.chain.node.Blocks;
+import com.jitrace.chain.node.BlockStore;
+import com.jitrace.chain.node.EpochReportSigner;
 import com.jitrace.chain.node.EvidenceStore;
-import com.jitrace.chain.node.Identity;
 import com.jitrace.chain.node.Node;
-import com.jitrace.chain.node.Reporting;
+import com.jitrace.chain.node.NodeIdentity;
 import com.jitrace.chain.node.SteppedNode;
+import com.jitrace.chain.node.StoredChain;
 import com.jitrace.chain.node.peer.PeerMessage;
 import com.jitrace.chain.node.peer.Peers;
-import com.jitrace.chain.node.propose.Ordering;
+import com.jitrace.chain.node.propose.BlockOrdering;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.simulation.SimulatedState;
 import com.jitrace.chain.validator.Vote;
@@ -37,7 +37,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 
 /** A real node on a simulated machine, with a simulated clock, network and ordering. */
-final class Member implements Ordering, Peers, InstantSource {
+final class Member implements BlockOrdering, Peers, InstantSource {
     private static final Map<String, SecretKey> KEYS = new ConcurrentHashMap<>();
 
     record Shared(
@@ -99,16 +99,16 @@ final class Member implements Ordering, Peers, InstantSource {
     }
 
     /** The identity with all vote keys that the member has so far. */
-    Identity identity() {
+    NodeIdentity identity() {
         List<SecretKey> keys = new ArrayList<>(voteKeys(name));
         for (long epoch = 1; epoch <= documents.size(); epoch++) {
             keys.add(epochKey(name, epoch));
         }
-        return new Identity(name, keys, key("receipt " + name));
+        return new NodeIdentity(name, keys, key("receipt " + name));
     }
 
-    Epochs epochs() {
-        return Epochs.of(shared.genesis(), documents);
+    EpochDocuments epochs() {
+        return EpochDocuments.of(shared.genesis(), documents);
     }
 
     /** Number of settlements that are installed on this member. */
@@ -137,8 +137,8 @@ final class Member implements Ordering, Peers, InstantSource {
     }
 
     /** The stored chain of this member after a stop. */
-    Archive archive() {
-        return new Archive(
+    StoredChain archive() {
+        return new StoredChain(
                 shared.genesis(),
                 epochs(),
                 identity(),
@@ -147,12 +147,13 @@ final class Member implements Ordering, Peers, InstantSource {
     }
 
     /** Stops the member and lets it report. Empty if its disk fails, or if it cannot report yet. */
-    Optional<Reporting.Reported> report() {
+    Optional<EpochReportSigner.Reported> report() {
         crash(shared.chance().nextBoolean());
         try {
-            Vkey next = new Vkey(name, epochKey(name, epoch() + 1).publicKey());
-            Reporting.Result result = Reporting.report(archive(), next);
-            if (result instanceof Reporting.Reported reported) {
+            VerificationKey next =
+                    new VerificationKey(name, epochKey(name, epoch() + 1).publicKey());
+            EpochReportSigner.Result result = EpochReportSigner.report(archive(), next);
+            if (result instanceof EpochReportSigner.Reported reported) {
                 reports = epoch() + 1;
                 reported.report()
                         .vote()
@@ -162,7 +163,7 @@ final class Member implements Ordering, Peers, InstantSource {
                 tell("reports " + reported.report().json());
                 return Optional.of(reported);
             }
-            tell("cannot report: " + ((Reporting.Refused) result).why());
+            tell("cannot report: " + ((EpochReportSigner.Refused) result).why());
         } catch (PowerCut | IOException e) {
             tell("fails to report");
         }
@@ -209,7 +210,7 @@ final class Member implements Ordering, Peers, InstantSource {
         if (wiped) {
             return false;
         }
-        Blocks blocks = liar.isPresent()
+        BlockStore blocks = liar.isPresent()
                 ? disk.blocks(shared.genesis().chainId())
                 : new RecordedBlocks(disk.blocks(shared.genesis().chainId()), shared.record());
         try {
@@ -269,7 +270,7 @@ final class Member implements Ordering, Peers, InstantSource {
                     && applied < log().size()
                     && consumer.ordered(log().term(applied), log().body(applied, name)) == Taking.DONE) {
                 tell("took " + applied + ": " + told(log().body(applied, name)) + ", height "
-                        + state.tip().map(Tip::height).orElse(0L));
+                        + state.tip().map(ChainTip::height).orElse(0L));
                 applied++;
             }
         });

@@ -1,11 +1,11 @@
 package com.jitrace.chain.simulation.council;
 
 import com.jitrace.chain.block.BlockBody;
-import com.jitrace.chain.checkpoint.Certificate;
+import com.jitrace.chain.checkpoint.CheckpointCertificate;
 import com.jitrace.chain.checkpoint.CheckpointText;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.ValidatorSet;
-import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.entry.BlockHeader;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.epoch.EpochDocument;
@@ -42,7 +42,7 @@ final class Record {
     private final Map<String, CheckpointText> signed = new HashMap<>();
     private final Map<CheckpointText, List<Vote>> votes = new HashMap<>();
     private final TreeMap<Long, ValidatorSet> sets = new TreeMap<>();
-    private final Set<Vkey> everNamed = new HashSet<>();
+    private final Set<VerificationKey> everNamed = new HashSet<>();
     private final TreeMap<Long, Long> epochs = new TreeMap<>();
     private final Map<Long, ValidatorSet> adoptedBy = new HashMap<>();
     private final Map<String, Long> epochOfKey = new HashMap<>();
@@ -85,7 +85,7 @@ final class Record {
         String before = certified.putIfAbsent(height, hash);
         BrokenPromise.unless(
                 before == null || before.equals(hash), Promise.C1, "two certified blocks at height " + height);
-        Certificate certificate = Certificate.parse(note)
+        CheckpointCertificate certificate = CheckpointCertificate.parse(note)
                 .orElseThrow(() -> new BrokenPromise(Promise.C3, "height " + height + " has no certificate: " + note));
         ValidatorSet set = setAt(height);
         BrokenPromise.unless(
@@ -100,7 +100,7 @@ final class Record {
         }
     }
 
-    private static boolean quorum(Certificate certificate, ValidatorSet set) {
+    private static boolean quorum(CheckpointCertificate certificate, ValidatorSet set) {
         return set.validators().stream().filter(v -> signedBy(certificate, v)).count()
                 >= QUORUM[set.validators().size()];
     }
@@ -127,8 +127,8 @@ final class Record {
             return;
         }
         CanonicalJson body = (CanonicalJson) leaf.get("body").orElseThrow();
-        List<Vkey> next = new ArrayList<>(latest().validators());
-        body.optionalText("add").flatMap(Vkey::parse).ifPresent(added -> {
+        List<VerificationKey> next = new ArrayList<>(latest().validators());
+        body.optionalText("add").flatMap(VerificationKey::parse).ifPresent(added -> {
             next.add(added);
             everNamed.add(added);
             epochOfKey.put(added.keyHash(), epochs.floorEntry(height).getValue());
@@ -182,15 +182,15 @@ final class Record {
     }
 
     /** Whether any validator set has contained this key. */
-    boolean used(Vkey vkey) {
+    boolean used(VerificationKey vkey) {
         return everNamed.contains(vkey);
     }
 
     private static List<String> names(ValidatorSet set) {
-        return set.validators().stream().map(Vkey::name).toList();
+        return set.validators().stream().map(VerificationKey::name).toList();
     }
 
-    private static boolean signedBy(Certificate certificate, Vkey vkey) {
+    private static boolean signedBy(CheckpointCertificate certificate, VerificationKey vkey) {
         return certificate.lines().stream()
                 .anyMatch(line -> line.isOf(vkey, certificate.checkpoint().text()));
     }

@@ -1,6 +1,6 @@
 package com.jitrace.chain.simulation.council;
 
-import com.jitrace.chain.node.Blocks;
+import com.jitrace.chain.node.BlockStore;
 import com.jitrace.chain.simulation.PassingBlocks;
 import java.io.IOException;
 
@@ -8,7 +8,7 @@ import java.io.IOException;
 final class RecordedBlocks extends PassingBlocks {
     private final Record record;
 
-    RecordedBlocks(Blocks blocks, Record record) {
+    RecordedBlocks(BlockStore blocks, Record record) {
         super(blocks);
         this.record = record;
     }

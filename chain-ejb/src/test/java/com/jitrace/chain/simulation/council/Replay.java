@@ -1,15 +1,15 @@
 package com.jitrace.chain.simulation.council;
 
-import com.jitrace.chain.adapter.segment.SegmentBlocks;
+import com.jitrace.chain.adapter.segment.SegmentBlockStore;
 import com.jitrace.chain.block.BlockBody;
 import com.jitrace.chain.block.BlockValidation;
-import com.jitrace.chain.block.Executed;
-import com.jitrace.chain.block.Tip;
+import com.jitrace.chain.block.ChainTip;
+import com.jitrace.chain.block.ExecutedBlock;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.ledger.Ledger;
-import com.jitrace.chain.ledger.Overlay;
-import com.jitrace.chain.merkle.StateTree;
+import com.jitrace.chain.ledger.StateOverlay;
+import com.jitrace.chain.merkle.StateMerkleTree;
 import com.jitrace.chain.node.MemoryState;
 import com.jitrace.chain.simulation.BrokenPromise;
 import com.jitrace.chain.simulation.Promise;
@@ -22,14 +22,14 @@ import java.util.Map;
 record Replay(Genesis genesis, Record record, Customers customers) {
     void audit(List<Member> honest) throws IOException {
         for (Member member : honest) {
-            SegmentBlocks blocks = member.disk.blocks(genesis.chainId());
+            SegmentBlockStore blocks = member.disk.blocks(genesis.chainId());
             BlockValidation succession =
                     new BlockValidation(new Ledger((batch, key) -> true, member.epochs()), genesis.chainId());
             MemoryState replay = new MemoryState();
-            Overlay start = new Overlay(replay.state());
+            StateOverlay start = new StateOverlay(replay.state());
             Ledger.begin(start, genesis);
             start.seal();
-            Tip tip = Tip.before(genesis);
+            ChainTip tip = ChainTip.before(genesis);
             replay.begin(tip, start);
             Map<String, Long> places = new HashMap<>();
             for (long height = 1; height <= blocks.certified(); height++) {
@@ -39,7 +39,7 @@ record Replay(Genesis genesis, Record record, Customers customers) {
                 if (result instanceof BlockValidation.Invalid invalid) {
                     throw new BrokenPromise(Promise.C2, member.name + " height " + height + ": " + invalid.why());
                 }
-                Executed block = ((BlockValidation.Valid) result).block();
+                ExecutedBlock block = ((BlockValidation.Valid) result).block();
                 replay.commit(block);
                 tip = block.tip();
                 new CertifiedBlock(height, tip.time(), block.firstIndex(), BlockBody.decode(body), "")
@@ -54,7 +54,7 @@ record Replay(Genesis genesis, Record record, Customers customers) {
                                 b.batchId() + " has two places"));
             }
             BrokenPromise.unless(
-                    StateTree.root(member.state.state()).equals(StateTree.root(replay.state())),
+                    StateMerkleTree.root(member.state.state()).equals(StateMerkleTree.root(replay.state())),
                     Promise.C8,
                     member.name + " does not have the state of a replay at height " + tip.height());
             customers.allIn(places, member.name);

@@ -1,15 +1,15 @@
 package com.jitrace.chain.simulation.council;
 
 import com.jitrace.chain.checkpoint.CheckpointText;
-import com.jitrace.chain.checkpoint.SignatureLine;
+import com.jitrace.chain.checkpoint.NoteSignatureLine;
 import com.jitrace.chain.checkpoint.ValidatorSet;
-import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.epoch.EpochDocument;
-import com.jitrace.chain.epoch.Report;
+import com.jitrace.chain.epoch.ValidatorEpochReport;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.node.Reporting;
-import com.jitrace.chain.node.Settling;
+import com.jitrace.chain.node.EpochDocumentDrafter;
+import com.jitrace.chain.node.EpochReportSigner;
 import com.jitrace.chain.simulation.BrokenPromise;
 import com.jitrace.chain.simulation.Promise;
 import java.io.IOException;
@@ -39,7 +39,7 @@ final class Settlers {
     private final Set<Member> absent = new HashSet<>();
     private final List<Member> toReport = new ArrayList<>();
     private final List<Member> toInstall = new ArrayList<>();
-    private final List<Reporting.Reported> reported = new ArrayList<>();
+    private final List<EpochReportSigner.Reported> reported = new ArrayList<>();
     private Optional<EpochDocument> document = Optional.empty();
     private long epoch;
     private boolean underWay;
@@ -104,7 +104,7 @@ final class Settlers {
             pause--;
         } else if (!toReport.isEmpty()) {
             Member one = toReport.get(chance.nextInt(toReport.size()));
-            Optional<Reporting.Reported> report = one.report();
+            Optional<EpochReportSigner.Reported> report = one.report();
             report.ifPresent(r -> {
                 reported.add(r);
                 toReport.remove(one);
@@ -158,31 +158,32 @@ final class Settlers {
         Member highest = highest();
         // A validator that was removed by a block which it did not have yet may have reported; drop its report.
         ValidatorSet old = record.setAt(highest.certified() + 1);
-        List<Report> reports = new ArrayList<>(reported.stream()
-                .map(Reporting.Reported::report)
+        List<ValidatorEpochReport> reports = new ArrayList<>(reported.stream()
+                .map(EpochReportSigner.Reported::report)
                 .filter(r -> old.validators().contains(r.voter()))
                 .toList());
         List<byte[]> bodies =
                 reported.stream().flatMap(r -> r.waiting().stream()).toList();
-        List<Vkey> set = next();
+        List<VerificationKey> set = next();
         highest.crash(false);
         for (Member liar : members) {
             if (liar.liar.isPresent()
                     && record.setAt(record.blocks() + 1).named(liar.name).isPresent()) {
-                for (Report lie : lies(liar, reports)) {
-                    List<Report> more = new ArrayList<>(reports);
+                for (ValidatorEpochReport lie : lies(liar, reports)) {
+                    List<ValidatorEpochReport> more = new ArrayList<>(reports);
                     more.add(lie);
-                    if (Settling.draft(highest.archive(), more, bodies, set) instanceof Settling.Drafted) {
+                    if (EpochDocumentDrafter.draft(highest.archive(), more, bodies, set)
+                            instanceof EpochDocumentDrafter.Drafted) {
                         reports.add(lie);
                     }
                 }
             }
         }
-        Settling.Result result = Settling.draft(highest.archive(), reports, bodies, set);
-        if (result instanceof Settling.Refused refused) {
+        EpochDocumentDrafter.Result result = EpochDocumentDrafter.draft(highest.archive(), reports, bodies, set);
+        if (result instanceof EpochDocumentDrafter.Refused refused) {
             throw new BrokenPromise(Promise.C9, "the operators cannot settle: " + refused.why());
         }
-        EpochDocument drafted = ((Settling.Drafted) result).document();
+        EpochDocument drafted = ((EpochDocumentDrafter.Drafted) result).document();
         document = Optional.of(drafted.signedBy("op1", World.key("operator")));
         epoch++;
         record.settled(drafted);
@@ -204,9 +205,9 @@ final class Settlers {
     }
 
     /** The same validators with new keys. Lost, missing or Byzantine ones may be left out if the rest tolerates the remaining ones. */
-    private List<Vkey> next() {
+    private List<VerificationKey> next() {
         List<String> names = new ArrayList<>(
-                record.latest().validators().stream().map(Vkey::name).toList());
+                record.latest().validators().stream().map(VerificationKey::name).toList());
         if (chance.nextInt(3) == 0 && record.changes() == 0 && absent.isEmpty()) {
             names.removeIf(name -> bad(name) && chance.nextBoolean() && names.size() > SIZE_MIN);
         }
@@ -216,7 +217,8 @@ final class Settlers {
         }
         Collections.shuffle(names, new Random(chance.nextLong()));
         return names.stream()
-                .map(name -> new Vkey(name, Member.epochKey(name, epoch + 1).publicKey()))
+                .map(name -> new VerificationKey(
+                        name, Member.epochKey(name, epoch + 1).publicKey()))
                 .toList();
     }
 
@@ -225,8 +227,8 @@ final class Settlers {
     }
 
     /** False reports of a Byzantine validator: none, a wrong height, an invented vote, the vote of another one, or two reports. */
-    private List<Report> lies(Member liar, List<Report> honest) {
-        Report one = honest.get(chance.nextInt(honest.size()));
+    private List<ValidatorEpochReport> lies(Member liar, List<ValidatorEpochReport> honest) {
+        ValidatorEpochReport one = honest.get(chance.nextInt(honest.size()));
         Optional<CheckpointText> voted = one.voted();
         long size = voted.map(CheckpointText::size).orElse(40L);
         CheckpointText invented = new CheckpointText(
@@ -257,20 +259,25 @@ final class Settlers {
         }
     }
 
-    private static Report lie(
-            Member liar, Report like, long height, Optional<String> certificate, Optional<CheckpointText> vote) {
+    private static ValidatorEpochReport lie(
+            Member liar,
+            ValidatorEpochReport like,
+            long height,
+            Optional<String> certificate,
+            Optional<CheckpointText> vote) {
         Liar its = liar.liar.orElseThrow();
-        return Report.sign(
-                new Report(
+        return ValidatorEpochReport.sign(
+                new ValidatorEpochReport(
                         like.chain(),
                         like.epoch(),
                         height,
-                        new Vkey(liar.name, its.voteKey().publicKey()),
-                        new Vkey(
+                        new VerificationKey(liar.name, its.voteKey().publicKey()),
+                        new VerificationKey(
                                 liar.name,
                                 Member.epochKey(liar.name, like.epoch() + 1).publicKey()),
                         certificate,
-                        vote.map(text -> Report.note(text, SignatureLine.sign(text.text(), liar.name, its.voteKey()))),
+                        vote.map(text -> ValidatorEpochReport.note(
+                                text, NoteSignatureLine.sign(text.text(), liar.name, its.voteKey()))),
                         ""),
                 its.voteKey());
     }

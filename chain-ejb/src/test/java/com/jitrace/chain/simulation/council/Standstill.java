@@ -1,10 +1,10 @@
 package com.jitrace.chain.simulation.council;
 
-import com.jitrace.chain.adapter.segment.SegmentBlocks;
+import com.jitrace.chain.adapter.segment.SegmentBlockStore;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.ValidatorSet;
-import com.jitrace.chain.gateway.Outcome;
-import com.jitrace.chain.validator.Watermark;
+import com.jitrace.chain.gateway.BatchOutcome;
+import com.jitrace.chain.validator.SigningWatermark;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +13,7 @@ import java.util.Map;
 record Standstill(Genesis genesis, Record record) {
     static boolean allFinal(List<Member> honest, String good) {
         return !good.isEmpty()
-                && honest.stream().allMatch(m -> m.gateway().outcome(good) instanceof Outcome.Final)
+                && honest.stream().allMatch(m -> m.gateway().outcome(good) instanceof BatchOutcome.Final)
                 && honest.stream()
                                 .map(m -> m.gateway().head().height())
                                 .distinct()
@@ -33,7 +33,7 @@ record Standstill(Genesis genesis, Record record) {
     }
 
     private static long votedHeight(Member member) {
-        SegmentBlocks blocks = member.disk.blocks(member.shared.genesis().chainId());
+        SegmentBlockStore blocks = member.disk.blocks(member.shared.genesis().chainId());
         return blocks.height() > blocks.certified() ? blocks.height() : -1;
     }
 
@@ -47,7 +47,7 @@ record Standstill(Genesis genesis, Record record) {
         Map<String, Integer> votes = new HashMap<>();
         int free = 0;
         for (Member member : voters) {
-            Watermark mark = member.disk.blocks(genesis.chainId()).watermark();
+            SigningWatermark mark = member.disk.blocks(genesis.chainId()).watermark();
             if (mark.epoch() == member.epoch()
                     && mark.size() > member.gateway().head().size()) {
                 votes.merge(mark.toString(), 1, Integer::sum);

@@ -7,7 +7,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.jitrace.acceptance.FreshBrand;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -64,7 +64,7 @@ record AccountWalk(FreshBrand site, Desk admin) {
     }
 
     private String link(String address, int number) {
-        assertThat(Deadline.await(
+        assertThat(DeadlinePoller.await(
                         Duration.ofSeconds(90), () -> site.mail().to(address).size() >= number))
                 .as("mail to " + address)
                 .isTrue();

@@ -7,7 +7,7 @@ import com.jitrace.acceptance.Running;
 import com.jitrace.acceptance.browser.OfflineVerifier.Checked;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.proof.SiteCheck;
+import com.jitrace.chain.proof.ExportedSiteVerifier;
 import com.jitrace.rules.TestSeed;
 import com.jitrace.rules.TestSize;
 import java.io.IOException;
@@ -175,7 +175,7 @@ final class ChangedFilesWalk {
         return filesIn(folder.resolve("answers")).stream()
                 .map(ChangedFilesWalk::code)
                 .map(code -> new Target(
-                        folder.resolve("export/site" + SiteCheck.path(code)),
+                        folder.resolve("export/site" + ExportedSiteVerifier.path(code)),
                         "",
                         arguments(folder.resolve("export"), "--code", code)))
                 .filter(target -> Files.exists(target.file()))

@@ -3,7 +3,7 @@ package com.jitrace.acceptance.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.jitrace.acceptance.SharedSite;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import com.microsoft.playwright.Page;
 import java.time.Duration;
 import org.assertj.core.api.Assertions;
@@ -19,7 +19,7 @@ class CityDealersIT {
 
     @Test
     void theTourShowsADiversionBetweenCitiesAndAManagerMovesADealer() {
-        Assertions.assertThat(Deadline.await(Duration.ofMinutes(5), site::hasDistillery))
+        Assertions.assertThat(DeadlinePoller.await(Duration.ofMinutes(5), site::hasDistillery))
                 .isTrue();
         // without the site's header of a proxy, because the demo is shown to this machine only
         String url = site.url();

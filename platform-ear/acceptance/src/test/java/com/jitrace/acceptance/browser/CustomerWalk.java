@@ -4,7 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.FreshBrand;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.FilePayload;
 import java.awt.image.BufferedImage;
@@ -44,7 +44,7 @@ record CustomerWalk(FreshBrand site, Desk brand, Desk operator) {
             second.open("proposals").click("approve");
         }
         OrganisationClient program = new OrganisationClient(site, site.apiKey("brand-admin"));
-        assertThat(Deadline.await(
+        assertThat(DeadlinePoller.await(
                         Duration.ofSeconds(60),
                         () -> program.get("/api/v1/notices").toString().contains("licence.granted")))
                 .isTrue();

@@ -3,7 +3,7 @@ package com.jitrace.acceptance.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import com.jitrace.rules.TestSize;
 import com.microsoft.playwright.Keyboard;
 import com.microsoft.playwright.Locator;
@@ -43,7 +43,7 @@ final class DeskSteps {
 
     /** Waits until the server's page has an element with these words, and then loads it once. */
     static void until(Desk desk, String selector, String words) {
-        boolean there = Deadline.await(
+        boolean there = DeadlinePoller.await(
                 SHOWN_WITHIN, () -> Boolean.TRUE.equals(desk.page().evaluate(IS_SERVED, List.of(selector, words))));
         desk.page().reload();
         assertThat(there)

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.acceptance.FreshBrand;
 import com.jitrace.acceptance.Running;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.proof.SiteCheck;
+import com.jitrace.chain.proof.ExportedSiteVerifier;
 import com.jitrace.rules.TestSize;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
@@ -227,7 +227,7 @@ record ExportedSiteWalk(FreshBrand site, Path folder) {
 
     private void aHiddenSaleIsNoticed(Page page, String origin, String chain) throws IOException {
         String code = code("SOLD");
-        Path file = folder.resolve("export/site" + SiteCheck.path(code));
+        Path file = folder.resolve("export/site" + ExportedSiteVerifier.path(code));
         String record = Files.readString(file);
         assertThat(record).doesNotContain(code);
         String salt = Phone.json(record)
@@ -246,7 +246,7 @@ record ExportedSiteWalk(FreshBrand site, Path folder) {
     }
 
     private void aChangedPassportIsNoticed(Page page, String origin) throws IOException {
-        Path file = folder.resolve("export/site" + SiteCheck.path("0" + site.gtin(2) + "/"));
+        Path file = folder.resolve("export/site" + ExportedSiteVerifier.path("0" + site.gtin(2) + "/"));
         Files.writeString(file, Files.readString(file).replace("7.5", "17.5"));
         page.navigate(origin + "/passport/01/" + site.gtin(2));
         assertThat(page.locator(".verdict.red")).containsText("does not match its proof");

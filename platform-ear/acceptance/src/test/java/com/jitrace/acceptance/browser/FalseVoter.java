@@ -1,9 +1,9 @@
 package com.jitrace.acceptance.browser;
 
-import com.jitrace.chain.adapter.peer.SocketPeers;
+import com.jitrace.chain.adapter.peer.TcpPeers;
 import com.jitrace.chain.checkpoint.CheckpointText;
 import com.jitrace.chain.checkpoint.Genesis;
-import com.jitrace.chain.checkpoint.SignatureLine;
+import com.jitrace.chain.checkpoint.NoteSignatureLine;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
 import com.jitrace.chain.gateway.LeaderFault;
@@ -30,7 +30,7 @@ final class FalseVoter implements AutoCloseable {
     private final String first;
     private final String origin;
     private final SecretKey key;
-    private final SocketPeers peers;
+    private final TcpPeers peers;
 
     /** @param home data folder of the validator whose key the attacker uses */
     FalseVoter(Path home) throws IOException {
@@ -40,15 +40,15 @@ final class FalseVoter implements AutoCloseable {
         Map<String, InetSocketAddress> places = new TreeMap<>();
         for (Json node : ((Json.Array) network.get("nodes").orElseThrow()).values()) {
             CanonicalJson place = (CanonicalJson) node;
-            places.put(place.text("name"), SocketPeers.loopback(Math.toIntExact(place.whole("peer"))));
+            places.put(place.text("name"), TcpPeers.loopback(Math.toIntExact(place.whole("peer"))));
         }
         name = network.text("self");
         first = genesis.validators().get(0).name();
         origin = genesis.origin();
         key = SeedFile.read(chain.resolve("keys/vote.seed"));
         places.remove(name);
-        peers = new SocketPeers(
-                new SocketPeers.Settings(name, genesis.chainId(), SocketPeers.loopback(0), places, Optional.empty()));
+        peers = new TcpPeers(
+                new TcpPeers.Settings(name, genesis.chainId(), TcpPeers.loopback(0), places, Optional.empty()));
     }
 
     String name() {
@@ -58,7 +58,7 @@ final class FalseVoter implements AutoCloseable {
     /** Sends the application's validator a vote for this root. */
     void voteFor(String root) {
         CheckpointText text = new CheckpointText(origin, SIZE, Hash.over(root.getBytes(StandardCharsets.UTF_8)));
-        Vote vote = new Vote(text, SignatureLine.sign(text.text(), name, key));
+        Vote vote = new Vote(text, NoteSignatureLine.sign(text.text(), name, key));
         peers.send(
                 first,
                 new PeerMessage.Standing(

@@ -8,8 +8,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.jitrace.acceptance.Running;
 import com.jitrace.app.organisation.domainvalidation.NameServer;
-import com.jitrace.launcher.Platform;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.RunningPlatform;
+import com.jitrace.launcher.process.DeadlinePoller;
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
@@ -48,10 +48,11 @@ class FirstOperatorsIT {
         Path home = Running.newHome("first");
         Map<String, String> links;
         try (NameServer names = new NameServer();
-                Platform platform = Running.start(home, settings(names));
+                RunningPlatform platform = Running.start(home, settings(names));
                 Playwright playwright = Playwright.create();
                 Browser browser = ChromiumFinder.launch(playwright)) {
-            assertThat(Deadline.await(WRITTEN_WITHIN, () -> platform.links().isPresent()))
+            assertThat(DeadlinePoller.await(
+                            WRITTEN_WITHIN, () -> platform.links().isPresent()))
                     .isTrue();
             Path file = platform.links().orElseThrow();
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
@@ -65,8 +66,8 @@ class FirstOperatorsIT {
         }
         // the administrator of the installation asks for a new password link for an operator who lost the password
         Files.writeString(home.resolve(LINKS), "op1\nop9\n", StandardOpenOption.APPEND);
-        try (Platform again = Running.start(home, SETTINGS)) {
-            assertThat(Deadline.await(
+        try (RunningPlatform again = Running.start(home, SETTINGS)) {
+            assertThat(DeadlinePoller.await(
                             WRITTEN_WITHIN,
                             () -> again.links()
                                     .filter(file -> !links(file).containsKey("op9"))
@@ -107,7 +108,8 @@ class FirstOperatorsIT {
         assertThat(page.getByTestId("tenant")).hasText(NAME);
     }
 
-    private static void theFirstBrandIsAdmitted(Platform platform, NameServer names, Operator one, Operator two) {
+    private static void theFirstBrandIsAdmitted(
+            RunningPlatform platform, NameServer names, Operator one, Operator two) {
         JsonObject applied = one.post(
                 "/api/v1/applications",
                 "{\"legalName\":\"Helan Mountain Wines Ltd\",\"displayName\":\"Helan Estate\",\"domain\":\"helan-estate.example\","
@@ -133,7 +135,7 @@ class FirstOperatorsIT {
         assertThat(two.approve(founding, ACCEPTED).get("state").getAsString()).isEqualTo("SENT");
         assertThat(two.approve(brand, ACCEPTED).get("state").getAsString()).isEqualTo("SENT");
         openTheAccount(visitor(two.context().browser()).newPage(), own);
-        assertThat(Deadline.await(
+        assertThat(DeadlinePoller.await(
                         FINAL_WITHIN,
                         () -> !two.get("/api/v1/submissions").toString().contains("WAITING")))
                 .isTrue();

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.FreshBrand;
 import com.jitrace.app.testing.ScannedForms;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import java.io.IOException;
@@ -54,7 +54,7 @@ record GateCameraWalk(FreshBrand site, OrganisationClient brand) {
         clerk.click("camera");
         assertThat(page.locator("#view")).isVisible();
         Set<String> seen = new TreeSet<>();
-        Deadline.await(Duration.ofMinutes(5), () -> {
+        DeadlinePoller.await(Duration.ofMinutes(5), () -> {
             brand.get("/api/v1/gates/" + gate + "/scans?rows=200")
                     .getAsJsonArray()
                     .forEach(scan -> seen.add(

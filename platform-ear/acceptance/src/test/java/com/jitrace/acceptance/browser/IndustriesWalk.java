@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import com.jitrace.acceptance.FreshBrand;
-import com.jitrace.launcher.plugins.JarStatus.Accepted;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.plugins.PluginJarStatus.Accepted;
+import com.jitrace.launcher.process.DeadlinePoller;
 import com.jitrace.pack.battery.BatteryPack;
 import com.jitrace.pack.food.FoodPack;
 import com.jitrace.pack.luxury.LuxuryPack;
@@ -185,7 +185,7 @@ record IndustriesWalk(FreshBrand site, OrganisationClient house) {
         Page page = desk.page();
         Locator reason =
                 page.getByTestId("pack-reason").filter(new Locator.FilterOptions().setHasText(industry.reason()));
-        Deadline.await(
+        DeadlinePoller.await(
                 SHOWN_WITHIN, () -> page.request().get(item + "?lang=en").text().contains(industry.reason()));
         page.navigate(item + "?lang=en");
         assertThat(reason).isVisible();

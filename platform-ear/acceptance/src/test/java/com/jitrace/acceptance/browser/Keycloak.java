@@ -3,7 +3,7 @@ package com.jitrace.acceptance.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -62,7 +62,7 @@ final class Keycloak implements AutoCloseable {
     }
 
     void awaitStart() {
-        Deadline.await(STARTS_WITHIN, () -> !process.isAlive() || answers());
+        DeadlinePoller.await(STARTS_WITHIN, () -> !process.isAlive() || answers());
         assertThat(answers()).as("Keycloak runs; see target/keycloak.log").isTrue();
     }
 

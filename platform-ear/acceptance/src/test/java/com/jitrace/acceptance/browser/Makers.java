@@ -8,7 +8,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.jitrace.acceptance.BrandSite;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
@@ -74,7 +74,7 @@ final class Makers {
                 "{\"acts\":" + acts + ",\"products\":[\"" + product + "\"],\"regions\":[\"*\"],\"from\":"
                         + (now - 60_000) + ",\"until\":" + (now + A_YEAR_MILLIS) + "}");
         manufacturer.settle();
-        assertThat(Deadline.await(
+        assertThat(DeadlinePoller.await(
                         WITHIN,
                         () -> manufacturer
                                 .get("/api/v1/partners/authorisations")
@@ -101,7 +101,7 @@ final class Makers {
     }
 
     static void untilThere(OrganisationClient supplier, String ref) {
-        assertThat(Deadline.await(
+        assertThat(DeadlinePoller.await(
                         WITHIN,
                         () -> row(supplier.get("/api/v1/supplies/draws"), "ref", ref)
                                 .get("state")

@@ -3,7 +3,7 @@ package com.jitrace.acceptance.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.Running;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -61,7 +61,8 @@ public record Nginx(Process process, int port) implements AutoCloseable {
                 .redirectOutput(folder.resolve("nginx.out").toFile())
                 .start();
         Nginx nginx = new Nginx(process, port);
-        assertThat(Deadline.await(ANSWERS_WITHIN, () -> !process.isAlive() || nginx.answers()) && process.isAlive())
+        assertThat(DeadlinePoller.await(ANSWERS_WITHIN, () -> !process.isAlive() || nginx.answers())
+                        && process.isAlive())
                 .as("nginx runs; it said: %s", Files.readString(folder.resolve("nginx.out")))
                 .isTrue();
         return nginx;

@@ -8,7 +8,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.jitrace.acceptance.BrandSite;
 import com.jitrace.acceptance.SignInForm;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -127,7 +127,7 @@ final class OrganisationClient {
 
     /** @param within for work that takes longer than usual */
     void settle(Duration within) {
-        assertThat(Deadline.await(
+        assertThat(DeadlinePoller.await(
                         within,
                         // ask for the jobs first: a job that is over has already made its submissions
                         () -> !get("/api/v1/jobs").toString().matches(".*\"state\":\"(WAITING|RUNNING)\".*")

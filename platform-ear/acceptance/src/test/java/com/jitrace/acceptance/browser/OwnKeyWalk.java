@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.acceptance.AdmittedBrand;
 import com.jitrace.acceptance.FreshBrand;
 import com.jitrace.acceptance.Team;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import com.jitrace.rules.TestSize;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -198,7 +198,7 @@ final class OwnKeyWalk {
         String batch = program.post("/api/v1/batches", "{\"product\":\"" + product + "\",\"count\":" + count + "}")
                 .get("batch")
                 .getAsString();
-        assertThat(Deadline.await(
+        assertThat(DeadlinePoller.await(
                         WITHIN,
                         () -> program.get("/api/v1/signing-requests")
                                         .getAsJsonArray()

@@ -3,7 +3,7 @@ package com.jitrace.acceptance.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.jitrace.launcher.cli.FirstBrandCommand;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.FilePayload;
@@ -135,7 +135,7 @@ final class OwnRulesWalk implements AutoCloseable {
                 .fill("attach-codes", tin)
                 .click("attach");
 
-        Deadline.await(
+        DeadlinePoller.await(
                 NOTED_WITHIN, () -> page.navigate(tin + "?lang=en").text().contains("Picture of the tin"));
         assertThat(page.getByTestId("item-facts")).containsText(Pattern.compile("Score\\s*92"));
         assertThat(page.locator("body")).not().containsText("Bench seven");

@@ -7,7 +7,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.FreshBrand;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import com.jitrace.rules.TestSize;
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Page;
@@ -158,7 +158,7 @@ final class PartsWeek {
     /** An order may be due on the day that has ended in UTC, because that is still today further west. It is late at once. */
     private void overdue() {
         // an order for yesterday that arrives after midnight is refused
-        Deadline.await(Duration.ofMinutes(2), () -> !isLastMinuteOfTheDay());
+        DeadlinePoller.await(Duration.ofMinutes(2), () -> !isLastMinuteOfTheDay());
         go(admin, "suppliers")
                 .chooseLabel("order-supply", SEAL + " · " + supplierName)
                 .fill("order-number", "PO-40")

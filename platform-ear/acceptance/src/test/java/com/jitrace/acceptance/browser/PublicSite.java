@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.acceptance.Running;
 import com.jitrace.acceptance.Site;
 import com.jitrace.app.organisation.domainvalidation.NameServer;
-import com.jitrace.launcher.Platform;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.RunningPlatform;
+import com.jitrace.launcher.process.DeadlinePoller;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
 import java.io.IOException;
@@ -22,10 +22,10 @@ final class PublicSite implements Site, AutoCloseable {
     private static final Duration WRITTEN_WITHIN = Duration.ofSeconds(60);
 
     private final NameServer names;
-    private final Platform platform;
+    private final RunningPlatform platform;
     private final TlsProxy proxy;
 
-    private PublicSite(NameServer names, Platform platform, TlsProxy proxy) {
+    private PublicSite(NameServer names, RunningPlatform platform, TlsProxy proxy) {
         this.names = names;
         this.platform = platform;
         this.proxy = proxy;
@@ -34,7 +34,7 @@ final class PublicSite implements Site, AutoCloseable {
     static PublicSite open(String folder) throws IOException {
         Path home = Running.newHome(folder);
         NameServer names = new NameServer();
-        Platform platform = Running.start(
+        RunningPlatform platform = Running.start(
                 home,
                 Map.of(
                         "JITRACE_DEMO",
@@ -79,7 +79,7 @@ final class PublicSite implements Site, AutoCloseable {
 
     /** The link of one of the first operators, from the file that the server names when it starts. */
     String operatorLink(String signInName) throws IOException {
-        assertThat(Deadline.await(WRITTEN_WITHIN, () -> platform.links().isPresent()))
+        assertThat(DeadlinePoller.await(WRITTEN_WITHIN, () -> platform.links().isPresent()))
                 .isTrue();
         return Files.readAllLines(platform.links().orElseThrow()).stream()
                 .map(line -> line.split(" "))

@@ -2,8 +2,8 @@ package com.jitrace.acceptance.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.launcher.Platform;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.RunningPlatform;
+import com.jitrace.launcher.process.DeadlinePoller;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -26,7 +26,7 @@ final class ReadModels {
     }
 
     /** Runs the checks while a table that verdicts read each second is missing, as after a failed restore. */
-    static void outOfReach(Platform product, String page, Doing doing) throws Exception {
+    static void outOfReach(RunningPlatform product, String page, Doing doing) throws Exception {
         List<String> databases = new ArrayList<>();
         var server = product.database();
         try (Connection connection = DriverManager.getConnection(
@@ -41,7 +41,7 @@ final class ReadModels {
             }
             rename(statement, databases, "first_check", "first_check_away");
             try {
-                assertThat(Deadline.await(Duration.ofMinutes(1), () -> isUnavailable(page)))
+                assertThat(DeadlinePoller.await(Duration.ofMinutes(1), () -> isUnavailable(page)))
                         .isTrue();
                 doing.run();
             } finally {

@@ -8,7 +8,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpResponse;
@@ -63,7 +63,7 @@ final class RecordedCalls {
         JsonObject step = Phone.json(filled(line));
         Caller caller = Objects.requireNonNull(byRole.get(text(step, "as")));
         AtomicReference<HttpResponse<String>> last = new AtomicReference<>();
-        Deadline.await(CERTIFIED_WITHIN, () -> isReady(step, last.updateAndGet(before -> send(caller, step))));
+        DeadlinePoller.await(CERTIFIED_WITHIN, () -> isReady(step, last.updateAndGet(before -> send(caller, step))));
         HttpResponse<String> answer = Objects.requireNonNull(last.get());
         assertThat(answer.statusCode())
                 .as("%s: %s, after the differences %s", text(step, "call"), answer.body(), differences)
@@ -127,7 +127,7 @@ final class RecordedCalls {
         if (answer.statusCode() == 202 && Phone.json(answer.body()).get("submissions") instanceof JsonArray ids) {
             for (JsonElement id : ids) {
                 String path = "/api/v1/submissions/" + id;
-                assertThat(Deadline.await(
+                assertThat(DeadlinePoller.await(
                                 CERTIFIED_WITHIN,
                                 () -> !text(caller.json(path).getAsJsonObject(), "state")
                                         .equals("WAITING")))

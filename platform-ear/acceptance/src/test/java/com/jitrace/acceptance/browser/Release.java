@@ -6,7 +6,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.jitrace.acceptance.Running;
-import com.jitrace.launcher.settings.Settings;
+import com.jitrace.launcher.settings.LauncherSettings;
 import com.jitrace.rules.OutsideData;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ record Release(Path folder) {
     }
 
     /** For commands on a data folder, with the application that the tests run. */
-    static Settings settings(Path home) {
+    static LauncherSettings settings(Path home) {
         Map<String, String> all = Map.of(
                 "JITRACE_ROOT",
                 Running.root().toString(),
@@ -50,7 +50,7 @@ record Release(Path folder) {
                 home.toString(),
                 "JITRACE_WAR",
                 System.getProperty("jitrace.war", ""));
-        return Settings.from(name -> all.getOrDefault(name, ""));
+        return LauncherSettings.from(name -> all.getOrDefault(name, ""));
     }
 
     /** When the release stopped, by a file that its database wrote then; call it before anything opens the folder. */

@@ -9,8 +9,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import com.jitrace.chain.checkpoint.CheckpointText;
-import com.jitrace.chain.merkle.LogTree;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.chain.merkle.MerkleLogTree;
+import com.jitrace.launcher.process.DeadlinePoller;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ record ReleasedAnswers(Caller anybody, JsonObject contents) {
         List<String> leaves = LongStream.range(0, then.size())
                 .mapToObj(index -> anybody.get("/chain/entries/" + index).body())
                 .toList();
-        assertThat(LogTree.root(leaves.stream()
+        assertThat(MerkleLogTree.root(leaves.stream()
                         .map(leaf -> leaf.getBytes(StandardCharsets.UTF_8))
                         .toList()))
                 .as("root of the first %d entries", then.size())
@@ -83,7 +83,7 @@ record ReleasedAnswers(Caller anybody, JsonObject contents) {
     }
 
     private static void becomesEmpty(Supplier<List<String>> differences) {
-        if (!Deadline.await(OPENED_WITHIN, () -> differences.get().isEmpty())) {
+        if (!DeadlinePoller.await(OPENED_WITHIN, () -> differences.get().isEmpty())) {
             assertThat(differences.get()).isEmpty();
         }
     }

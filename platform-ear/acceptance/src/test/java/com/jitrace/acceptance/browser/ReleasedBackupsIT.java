@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.Running;
 import com.jitrace.launcher.backup.BackupCommands;
-import com.jitrace.launcher.database.Access;
-import com.jitrace.launcher.database.Database;
+import com.jitrace.launcher.database.DatabaseAdminAccess;
 import com.jitrace.launcher.database.EmbeddedDatabase;
-import com.jitrace.launcher.database.Queries;
+import com.jitrace.launcher.database.JdbcStatements;
+import com.jitrace.launcher.database.RunningDatabase;
 import com.jitrace.launcher.home.DataFolder;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -45,9 +45,9 @@ class ReleasedBackupsIT {
                 .isZero();
 
         try (DataFolder folder = DataFolder.open(home, said::add);
-                Database database = EmbeddedDatabase.start(folder);
-                Connection control = Access.to(database).connect()) {
-            assertThat(Queries.texts(control, "SELECT kind FROM jitracecontrol.pending_restore ORDER BY id"))
+                RunningDatabase database = EmbeddedDatabase.start(folder);
+                Connection control = DatabaseAdminAccess.to(database).connect()) {
+            assertThat(JdbcStatements.texts(control, "SELECT kind FROM jitracecontrol.pending_restore ORDER BY id"))
                     .startsWith("restored", "backup", "suspend", "restored", "backup", "compared");
         }
     }

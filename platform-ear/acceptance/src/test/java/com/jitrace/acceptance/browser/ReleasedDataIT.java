@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import com.google.gson.JsonObject;
 import com.jitrace.acceptance.Running;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.launcher.Platform;
+import com.jitrace.launcher.RunningPlatform;
 import com.jitrace.launcher.home.DataFolder;
-import com.jitrace.launcher.plugins.JarStatus.Accepted;
+import com.jitrace.launcher.plugins.PluginJarStatus.Accepted;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
 import java.io.IOException;
@@ -53,7 +53,7 @@ class ReleasedDataIT {
         ShiftedClock clock = clockOf(home);
         try (ReleasedWebhook webhook = new ReleasedWebhook(owners)) {
             JsonObject contents = webhook.moveHere(home, release.contents());
-            try (Platform platform = start(home, clock)) {
+            try (RunningPlatform platform = start(home, clock)) {
                 Caller anybody = new Caller(platform.url());
                 ReleasedAccounts accounts = new ReleasedAccounts(anybody, release, clock);
                 Map<String, Caller> byRole = accounts.signInWithPasswordsAndKeys();
@@ -91,7 +91,7 @@ class ReleasedDataIT {
         Release release = Release.named(name);
         Path home = release.unpack();
         ShiftedClock clock = clockOf(home);
-        try (Platform platform = start(home, clock)) {
+        try (RunningPlatform platform = start(home, clock)) {
             Caller anybody = new Caller(platform.url());
             ReleasedAccounts accounts = new ReleasedAccounts(anybody, release, clock);
             Map<String, Caller> byRole = accounts.signInWithPasswordsAndKeys();
@@ -112,7 +112,7 @@ class ReleasedDataIT {
         return ShiftedClock.startingAt(Release.stoppedAt(home).plus(UPGRADED_AFTER));
     }
 
-    private static Platform start(Path home, ShiftedClock clock) throws IOException {
+    private static RunningPlatform start(Path home, ShiftedClock clock) throws IOException {
         Path application = clock.copyOf(Release.settings(home).application().war());
         try {
             return Running.start(home, Map.of("JITRACE_DEMO", "true", "JITRACE_WAR", application.toString()));
@@ -121,7 +121,7 @@ class ReleasedDataIT {
         }
     }
 
-    private static void itsPacksRun(Release release, Platform platform, Caller anybody) throws IOException {
+    private static void itsPacksRun(Release release, RunningPlatform platform, Caller anybody) throws IOException {
         assertThat(platform.packs().refused()).isEmpty();
         assertThat(release.packs()).isNotEmpty().allSatisfy(jar -> {
             String id = jar.getFileName().toString().replace("-pack.jar", "");

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.security.GeneralSecurityException;
@@ -49,7 +49,7 @@ record ReleasedSecrets(Caller anybody, Map<String, Caller> byRole, JsonObject ow
                 .isBetween(401, 404);
         String answer =
                 till.call("POST", text(route, "address"), "text/csv", file).body();
-        assertThat(Deadline.await(
+        assertThat(DeadlinePoller.await(
                         Duration.ofSeconds(60),
                         () -> text(anybody.json(item + "?format=json").getAsJsonObject(), "state")
                                 .equals("SOLD")))
@@ -118,7 +118,7 @@ record ReleasedSecrets(Caller anybody, Map<String, Caller> byRole, JsonObject ow
         String answer =
                 brand.call("POST", "/api/v1/sites", "application/json", site).body();
 
-        assertThat(Deadline.await(
+        assertThat(DeadlinePoller.await(
                         Duration.ofSeconds(60),
                         () -> text(brand.json(capture).getAsJsonObject(), "waiting")
                                 .equals("0")))

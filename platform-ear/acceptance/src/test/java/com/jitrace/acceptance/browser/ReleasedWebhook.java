@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.jitrace.app.testing.TestReceiver;
-import com.jitrace.launcher.database.Access;
-import com.jitrace.launcher.database.Database;
+import com.jitrace.launcher.database.DatabaseAdminAccess;
 import com.jitrace.launcher.database.EmbeddedDatabase;
-import com.jitrace.launcher.database.Queries;
+import com.jitrace.launcher.database.JdbcStatements;
+import com.jitrace.launcher.database.RunningDatabase;
 import com.jitrace.launcher.home.DataFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -37,10 +37,10 @@ final class ReleasedWebhook implements AutoCloseable {
     JsonObject moveHere(Path home, JsonObject contents) throws IOException, SQLException {
         Consumer<String> log = System.out::println;
         try (DataFolder folder = DataFolder.open(home, log);
-                Database database = EmbeddedDatabase.start(folder);
-                Connection connection = Access.to(database).connect();
+                RunningDatabase database = EmbeddedDatabase.start(folder);
+                Connection connection = DatabaseAdminAccess.to(database).connect();
                 Statement statement = connection.createStatement()) {
-            for (String schema : Queries.texts(
+            for (String schema : JdbcStatements.texts(
                     connection, "SELECT table_schema FROM information_schema.tables WHERE table_name = 'webhook'")) {
                 statement.executeUpdate("UPDATE " + schema + ".webhook SET url = '" + receiver.url() + "'");
             }

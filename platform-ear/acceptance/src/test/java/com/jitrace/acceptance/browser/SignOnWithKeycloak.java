@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.DemoSite;
 import com.jitrace.acceptance.Site;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
@@ -79,7 +79,7 @@ class SignOnWithKeycloak {
 
     private static void awaitSignedOut(Site site, Page page, String why) {
         long begun = System.nanoTime();
-        assertThat(Deadline.await(
+        assertThat(DeadlinePoller.await(
                         Duration.ofMinutes(5),
                         () -> page.request().get(site.url() + "/api/v1/notices").status() == 401))
                 .as(why)

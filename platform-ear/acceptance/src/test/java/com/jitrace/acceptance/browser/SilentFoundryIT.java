@@ -3,7 +3,7 @@ package com.jitrace.acceptance.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.launcher.cli.FirstBrandCommand;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
@@ -84,7 +84,7 @@ class SilentFoundryIT {
                 .tick("Volute casting")
                 .click("open-gate")
                 .isTold("is open");
-        assertThat(Deadline.await(
+        assertThat(DeadlinePoller.await(
                         Duration.ofMinutes(1),
                         () -> DeskSteps.go(desk, "parts")
                                         .chooseLabel("allot-party", FOUNDRY)

@@ -3,7 +3,7 @@ package com.jitrace.acceptance.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.jitrace.acceptance.Site;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -42,7 +42,7 @@ public final class TeaWalk implements AutoCloseable {
 
     public void waitsUntilTheProductIsFinal(String id) {
         Locator version = page.locator("main .tag[data-state=final]").first();
-        Deadline.await(SHOWN_WITHIN, () -> {
+        DeadlinePoller.await(SHOWN_WITHIN, () -> {
             page.navigate(site.url() + "/console/product.xhtml?id=" + id);
             return version.count() > 0;
         });
@@ -55,7 +55,7 @@ public final class TeaWalk implements AutoCloseable {
         desk.fill("codes", item).fill("attribute-tea.score", "92").click("record-step");
         assertThat(page.getByTestId("notice")).isVisible();
 
-        Deadline.await(SHOWN_WITHIN, () -> {
+        DeadlinePoller.await(SHOWN_WITHIN, () -> {
             page.navigate(item + "?lang=en");
             return page.getByTestId("pack-reason").count() > 0;
         });

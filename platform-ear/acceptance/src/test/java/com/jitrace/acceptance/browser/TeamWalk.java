@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.FreshBrand;
 import com.jitrace.acceptance.Team;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
@@ -34,7 +34,7 @@ final class TeamWalk {
         OrganisationClient session = OrganisationClient.signedIn(site, "clerk");
         assertThat(status(session)).isEqualTo(200);
         admin.click("disable-" + clerk);
-        assertThat(Deadline.await(ENDS_WITHIN, () -> status(session) == 401))
+        assertThat(DeadlinePoller.await(ENDS_WITHIN, () -> status(session) == 401))
                 .as("the open session ends")
                 .isTrue();
         admin.chooseLabel("erased-member", clerk)

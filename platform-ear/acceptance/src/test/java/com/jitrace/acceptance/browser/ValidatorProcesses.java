@@ -6,8 +6,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.jitrace.acceptance.BrandSite;
 import com.jitrace.acceptance.Running;
-import com.jitrace.launcher.process.Child;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.ChildProcess;
+import com.jitrace.launcher.process.DeadlinePoller;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -82,14 +82,14 @@ final class ValidatorProcesses {
     }
 
     static void await(String what, BooleanSupplier there) {
-        assertThat(Deadline.await(WITHIN, there)).as(what).isTrue();
+        assertThat(DeadlinePoller.await(WITHIN, there)).as(what).isTrue();
     }
 
     private long process(int number) {
         String name = "validator-" + number;
         return site.started().validators().processes().stream()
                 .filter(child -> child.identity().name().equals(name) && child.alive())
-                .map(Child::identity)
+                .map(ChildProcess::identity)
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(name + " does not run"))
                 .pid();

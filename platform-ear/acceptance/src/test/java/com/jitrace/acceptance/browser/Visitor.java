@@ -3,7 +3,7 @@ package com.jitrace.acceptance.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.BrandSite;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
@@ -42,7 +42,7 @@ final class Visitor implements AutoCloseable {
     /** Waits until the page has the state, then checks its text in English and Chinese. */
     void sees(String address, String state, String english, String chinese) throws IOException {
         String inEnglish = with(address, "lang=en");
-        Deadline.await(
+        DeadlinePoller.await(
                 SHOWN_WITHIN, () -> page.request().get(inEnglish).text().contains("data-state=\"" + state + "\""));
         page.navigate(inEnglish);
         assertThat(stateNow()).as(address).isEqualTo(state);

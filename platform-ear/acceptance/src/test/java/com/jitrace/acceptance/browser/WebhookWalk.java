@@ -5,7 +5,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.FreshBrand;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -43,7 +43,7 @@ record WebhookWalk(FreshBrand site, OrganisationClient rest, Desk brand, Desk pa
 
             shipsAndMends(batch);
 
-            assertThat(Deadline.await(WAIT, () -> bodies.toString().contains("despatch.mended")))
+            assertThat(DeadlinePoller.await(WAIT, () -> bodies.toString().contains("despatch.mended")))
                     .isTrue();
             String id = rest.get("/api/v1/webhooks")
                     .getAsJsonArray()

@@ -55,8 +55,8 @@ class PacksInContainerIT {
         return ShrinkWrap.create(WebArchive.class, "in-container.war")
                 .addPackage(PacksCheck.class.getPackage())
                 .addClasses(
-                        InstalledPacks.class,
-                        InstalledConnectors.class,
+                        InstalledPackRegistry.class,
+                        InstalledConnectorRegistry.class,
                         ConnectorDescription.class,
                         PackRunner.class,
                         PackDescription.class,

@@ -54,12 +54,12 @@ public final class LicenceFolderWriter {
     void write(Path repository, String version, List<Path> shipped) throws IOException {
         DataFolder.delete(target);
         Files.createDirectories(target.resolve("libraries"));
-        NoticeCollector ofFiles = new NoticeCollector();
+        LicenceNoticeCollector ofFiles = new LicenceNoticeCollector();
         ofFiles.addFolder(sources.resolve("notices/files"));
         List<Path> foreign = new ArrayList<>();
         for (Path file : shipped) {
             if (!file.toString().endsWith(".jar")) {
-                if (file.toString().endsWith(".txt") && NoticeCollector.isNotice(file.toString())) {
+                if (file.toString().endsWith(".txt") && LicenceNoticeCollector.isNotice(file.toString())) {
                     ofFiles.addFile(file);
                 }
             } else if (isOurs(file)) {
@@ -69,7 +69,7 @@ public final class LicenceFolderWriter {
             }
         }
         ofFiles.write(target.resolve("files.txt"));
-        List<Component> components = new ArrayList<>();
+        List<ThirdPartyComponent> components = new ArrayList<>();
         List<String> rows = new ArrayList<>();
         for (MavenLibrary library : MavenLibrary.findAll(repository, foreign)) {
             String texts = "libraries/" + library.artifact() + "-" + library.version() + ".txt";
@@ -80,8 +80,9 @@ public final class LicenceFolderWriter {
                     components.getLast().licence()));
         }
         licencesIn(sources.resolve("files.txt"))
-                .forEach((purl, licence) -> components.add(new Component(purl, licence, Optional.empty(), Set.of())));
-        Files.writeString(target.resolve("components.cdx.json"), ComponentListWriter.json(version, components));
+                .forEach((purl, licence) ->
+                        components.add(new ThirdPartyComponent(purl, licence, Optional.empty(), Set.of())));
+        Files.writeString(target.resolve("components.cdx.json"), SbomWriter.json(version, components));
         Files.writeString(
                 target.resolve("README.md"), Files.readString(sources.resolve("heading.txt")) + String.join("", rows));
     }
@@ -96,9 +97,9 @@ public final class LicenceFolderWriter {
         }
     }
 
-    private Component describe(MavenLibrary library, Path textFile) throws IOException {
+    private ThirdPartyComponent describe(MavenLibrary library, Path textFile) throws IOException {
         String licence = licenceOf(library);
-        NoticeCollector notices = new NoticeCollector();
+        LicenceNoticeCollector notices = new LicenceNoticeCollector();
         notices.addJar(library.jar());
         for (String id : licence.split(" ", -1)) {
             Path text = sources.resolve("texts/" + id + ".txt");
@@ -121,7 +122,7 @@ public final class LicenceFolderWriter {
         // the archive has only a part of MariaDB's jar
         Optional<String> hash =
                 ArchiveLibraries.isRepacked(library.jar()) ? Optional.empty() : Optional.of(sha256(library.jar()));
-        return new Component(library.purl(), licence, hash, parts);
+        return new ThirdPartyComponent(library.purl(), licence, hash, parts);
     }
 
     /** Several licences in a POM are a choice. */

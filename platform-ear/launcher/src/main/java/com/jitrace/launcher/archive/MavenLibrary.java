@@ -65,7 +65,7 @@ record MavenLibrary(Path repository, Path jar) {
     }
 
     String purl() {
-        return Component.mavenPurl(group(), artifact(), version());
+        return ThirdPartyComponent.mavenPurl(group(), artifact(), version());
     }
 
     /** As its POM names them, or else the nearest parent that names any. */

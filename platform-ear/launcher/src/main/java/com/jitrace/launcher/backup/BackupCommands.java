@@ -1,7 +1,7 @@
 package com.jitrace.launcher.backup;
 
-import com.jitrace.launcher.settings.Settings;
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.settings.LauncherSettings;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ public final class BackupCommands {
     }
 
     /** @param arguments a file that ends with .tar.gz, or a folder for a file with the time in its name; and {@code --without-keys} */
-    public static int backup(Settings settings, List<String> arguments, Consumer<String> say) {
+    public static int backup(LauncherSettings settings, List<String> arguments, Consumer<String> say) {
         List<String> places = new ArrayList<>(arguments);
         boolean keys = !places.remove(WITHOUT_KEYS);
         if (places.size() != 1 || places.get(0).startsWith("-")) {
@@ -39,40 +39,40 @@ public final class BackupCommands {
             if (Files.isDirectory(file)) {
                 file = file.resolve(NAME.format(Instant.now()));
             } else if (!file.toString().endsWith(".tar.gz")) {
-                throw new CannotStart(file + " is no folder, and a backup's name ends with .tar.gz");
+                throw new StartFailedException(file + " is no folder, and a backup's name ends with .tar.gz");
             }
-            new BackingUp(settings, keys, say).into(file);
+            new BackupWriter(settings, keys, say).into(file);
         });
     }
 
     /** @param arguments the file that {@link #backup} wrote, and {@link RestoreOptions} */
-    public static int restore(Settings settings, List<String> arguments, Consumer<String> say) {
+    public static int restore(LauncherSettings settings, List<String> arguments, Consumer<String> say) {
         return done("The restore failed: ", say, () -> {
             RestoreOptions options = options("restore <file.tar.gz>", arguments);
-            new Restoring(settings, options, say)
+            new BackupRestorer(settings, options, say)
                     .from(Path.of(options.subject()).toAbsolutePath().normalize());
         });
     }
 
     /** @param arguments the time of the copy that was put back, and {@link RestoreOptions} */
-    public static int markRestored(Settings settings, List<String> arguments, Consumer<String> say) {
+    public static int markRestored(LauncherSettings settings, List<String> arguments, Consumer<String> say) {
         return done(
                 "The restore was not marked: ",
                 say,
-                () -> new MarkingRestored(settings, options("mark-restored <time of the copy>", arguments), say)
+                () -> new MarkRestoredCommand(settings, options("mark-restored <time of the copy>", arguments), say)
                         .mark());
     }
 
     private static RestoreOptions options(String usage, List<String> arguments) {
         return RestoreOptions.read(arguments)
-                .orElseThrow(() -> new CannotStart("usage: " + usage + RestoreOptions.USAGE));
+                .orElseThrow(() -> new StartFailedException("usage: " + usage + RestoreOptions.USAGE));
     }
 
     private static int done(String failure, Consumer<String> say, Work work) {
         try {
             work.run();
             return 0;
-        } catch (CannotStart e) {
+        } catch (StartFailedException e) {
             say.accept(String.valueOf(e.getMessage()));
         } catch (IOException | SQLException e) {
             say.accept(failure + (e instanceof java.nio.file.FileSystemException ? e.toString() : e.getMessage()));

@@ -1,7 +1,7 @@
 package com.jitrace.launcher.backup;
 
-import com.jitrace.launcher.home.Secrets;
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.home.SecretFiles;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,7 +45,7 @@ final class BackupFile implements AutoCloseable {
 
     static BackupFile create(Path file) throws IOException {
         if (Files.exists(file)) {
-            throw new CannotStart(file + " exists already: choose another name");
+            throw new StartFailedException(file + " exists already: choose another name");
         }
         Path unfinished = file.resolveSibling(file.getFileName() + ".part");
         Files.deleteIfExists(unfinished);
@@ -108,7 +108,7 @@ final class BackupFile implements AutoCloseable {
             written.force(true);
         }
         Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
-        Secrets.syncFolderOf(file);
+        SecretFiles.syncFolderOf(file);
     }
 
     /** Without {@link #finish} nothing stays. */

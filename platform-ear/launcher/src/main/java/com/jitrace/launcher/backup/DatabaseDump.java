@@ -1,9 +1,9 @@
 package com.jitrace.launcher.backup;
 
-import com.jitrace.launcher.database.Queries;
+import com.jitrace.launcher.database.JdbcStatements;
 import com.jitrace.launcher.database.SqlDump;
-import com.jitrace.launcher.placement.Snapshot;
-import com.jitrace.launcher.settings.Settings.DatabaseChoice.External;
+import com.jitrace.launcher.placement.MultiServerSnapshot;
+import com.jitrace.launcher.settings.LauncherSettings.DatabaseChoice.External;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -24,12 +24,12 @@ final class DatabaseDump {
 
     private static final Pattern OF_FURTHER_SERVER = Pattern.compile(FOLDER + "server-([0-9]{1,2})/.*");
 
-    private final Snapshot.Part part;
+    private final MultiServerSnapshot.Part part;
     private final BackupFile backup;
     private final StringBuilder text = new StringBuilder();
     private int files;
 
-    DatabaseDump(Snapshot.Part part, BackupFile backup) {
+    DatabaseDump(MultiServerSnapshot.Part part, BackupFile backup) {
         this.part = part;
         this.backup = backup;
     }
@@ -45,7 +45,7 @@ final class DatabaseDump {
         for (String database : part.databases()) {
             connection.setCatalog(database);
             beginFile(database);
-            for (String table : Queries.tables(connection, database)) {
+            for (String table : JdbcStatements.tables(connection, database)) {
                 SqlDump.write(connection, table, statement -> add(database, statement));
             }
             endFile();

@@ -1,12 +1,12 @@
 package com.jitrace.launcher.backup;
 
-import com.jitrace.launcher.database.Installed;
-import com.jitrace.launcher.database.Queries;
+import com.jitrace.launcher.database.InstalledDatabaseState;
+import com.jitrace.launcher.database.JdbcStatements;
+import com.jitrace.launcher.placement.DatabaseServerList;
 import com.jitrace.launcher.placement.PlacementTable;
-import com.jitrace.launcher.placement.Servers;
 import com.jitrace.launcher.settings.DatabaseSettings;
-import com.jitrace.launcher.settings.Settings.DatabaseChoice.External;
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.settings.LauncherSettings.DatabaseChoice.External;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Set;
@@ -15,19 +15,19 @@ import java.util.function.Consumer;
 
 /** Runs each file of a dump on the server with the number that it came from, or on the first if the settings have no such server. */
 final class DatabaseRestore {
-    private final Servers servers;
+    private final DatabaseServerList servers;
     private final Set<Integer> missing = new TreeSet<>();
 
-    private DatabaseRestore(Servers servers) {
+    private DatabaseRestore(DatabaseServerList servers) {
         this.servers = servers;
     }
 
     /** Throws unless each server works and has no database of JiTrace. */
-    static DatabaseRestore onto(Servers servers) throws SQLException {
+    static DatabaseRestore onto(DatabaseServerList servers) throws SQLException {
         for (int server : servers.numbers()) {
             servers.prepare(server);
-            if (!Installed.databasesOn(servers.connection(server)).isEmpty()) {
-                throw new CannotStart("The database at "
+            if (!InstalledDatabaseState.databasesOn(servers.connection(server)).isEmpty()) {
+                throw new StartFailedException("The database at "
                         + servers.access(server).url() + " has data of JiTrace already: choose an empty server ("
                         + DatabaseSettings.name(server, "URL") + ")");
             }
@@ -44,7 +44,7 @@ final class DatabaseRestore {
         Connection connection = servers.connection(server);
         connection.setAutoCommit(false);
         for (String line : (Iterable<String>) sql.lines()::iterator) {
-            Queries.execute(connection, line.substring(0, line.length() - 1));
+            JdbcStatements.execute(connection, line.substring(0, line.length() - 1));
         }
         connection.commit();
         connection.setAutoCommit(true);
@@ -62,9 +62,9 @@ final class DatabaseRestore {
         for (int server : servers.numbers()) {
             try {
                 Connection connection = servers.connection(server);
-                Queries.execute(connection, "ROLLBACK");
-                for (String database : Installed.databasesOn(connection)) {
-                    Queries.execute(connection, "DROP DATABASE `" + database + "`");
+                JdbcStatements.execute(connection, "ROLLBACK");
+                for (String database : InstalledDatabaseState.databasesOn(connection)) {
+                    JdbcStatements.execute(connection, "DROP DATABASE `" + database + "`");
                 }
             } catch (SQLException e) {
                 failure.addSuppressed(e);

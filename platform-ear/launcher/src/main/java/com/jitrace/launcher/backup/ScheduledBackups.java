@@ -1,8 +1,8 @@
 package com.jitrace.launcher.backup;
 
-import com.jitrace.launcher.database.Access;
-import com.jitrace.launcher.settings.Settings;
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.database.DatabaseAdminAccess;
+import com.jitrace.launcher.settings.LauncherSettings;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -19,7 +19,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Runs the {@link BackupRounds} and renews the {@link AccessFile}, each on a thread of its own, because a backup may take long. */
+/** Runs the {@link BackupRotation} and renews the {@link BackupAccessFile}, each on a thread of its own, because a backup may take long. */
 public final class ScheduledBackups implements AutoCloseable {
     private static final int PAUSE_SECONDS = 30;
     private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(
@@ -28,11 +28,11 @@ public final class ScheduledBackups implements AutoCloseable {
     private final Consumer<String> say;
     private boolean accessFails;
 
-    public ScheduledBackups(Settings settings, Access database, Consumer<String> say) {
+    public ScheduledBackups(LauncherSettings settings, DatabaseAdminAccess database, Consumer<String> say) {
         this.say = say;
         settings.backups().ifPresent(schedule -> {
-            BackupRounds rounds = new BackupRounds(
-                    schedule, settings.home(), new BackingUp(settings, schedule.keys(), say)::ofRunning, say);
+            BackupRotation rounds = new BackupRotation(
+                    schedule, settings.home(), new BackupWriter(settings, schedule.keys(), say)::ofRunning, say);
             repeat(() -> rounds.round(Instant.now()));
             repeat(() -> renew(schedule.folder(), database));
         });
@@ -41,11 +41,12 @@ public final class ScheduledBackups implements AutoCloseable {
     /** Why the last scheduled backup since the start failed. */
     public static Optional<String> fault(Path home) {
         try {
-            return Optional.of(Files.readString(home.resolve(BackupRounds.FAULT_FILE)));
+            return Optional.of(Files.readString(home.resolve(BackupRotation.FAULT_FILE)));
         } catch (NoSuchFileException none) {
             return Optional.empty();
         } catch (IOException e) {
-            throw new CannotStart("The state of the backups in " + home + " cannot be read: " + e.getMessage(), e);
+            throw new StartFailedException(
+                    "The state of the backups in " + home + " cannot be read: " + e.getMessage(), e);
         }
     }
 
@@ -53,9 +54,9 @@ public final class ScheduledBackups implements AutoCloseable {
         tasks.add(timer.scheduleWithFixedDelay(task, 0, PAUSE_SECONDS, TimeUnit.SECONDS));
     }
 
-    private void renew(Path folder, Access database) {
+    private void renew(Path folder, DatabaseAdminAccess database) {
         try (Connection control = database.connect()) {
-            AccessFile.in(folder, control).write(control, Instant.now());
+            BackupAccessFile.in(folder, control).write(control, Instant.now());
             accessFails = false;
         } catch (IOException | SQLException | RuntimeException e) {
             if (!accessFails) {

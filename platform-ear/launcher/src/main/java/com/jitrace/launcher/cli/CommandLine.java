@@ -4,11 +4,11 @@ import com.jitrace.launcher.Launcher;
 import com.jitrace.launcher.backup.BackupCommands;
 import com.jitrace.launcher.home.DataFolder;
 import com.jitrace.launcher.home.RunningLauncher;
-import com.jitrace.launcher.home.Secrets;
+import com.jitrace.launcher.home.SecretFiles;
 import com.jitrace.launcher.placement.PlacementCommands;
-import com.jitrace.launcher.server.Readiness;
-import com.jitrace.launcher.settings.Settings;
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.server.ReadinessProbe;
+import com.jitrace.launcher.settings.LauncherSettings;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -32,10 +32,10 @@ public final class CommandLine {
     /** More than the server, the validators and the database may take together. */
     private static final Duration STOPS_WITHIN = Duration.ofSeconds(150);
 
-    /** Returns the exit code. A {@link CannotStart} is shown as one line. */
+    /** Returns the exit code. A {@link StartFailedException} is shown as one line. */
     @FunctionalInterface
     interface Command {
-        int run(Installation installation, List<String> arguments, Consumer<String> say);
+        int run(ArchiveInstallation installation, List<String> arguments, Consumer<String> say);
     }
 
     private record Entry(String usage, Command command) {}
@@ -64,7 +64,7 @@ public final class CommandLine {
         add("servers", "lists the database servers with their organisations", CommandLine::servers);
         add("move", "moves an organisation to another database server", CommandLine::move);
         add("ear", "checks the packs, and writes an EAR with them for a full server", EarCommand::run);
-        add("upgrade", "prepares the change to a newer archive", new Upgrade(BackupCommands::backup)::run);
+        add("upgrade", "prepares the change to a newer archive", new UpgradeCommand(BackupCommands::backup)::run);
     }
 
     private void add(String name, String usage, Command command) {
@@ -76,7 +76,8 @@ public final class CommandLine {
         Path root = Path.of(System.getProperty("jitrace.root", "."))
                 .toAbsolutePath()
                 .normalize();
-        System.exit(new CommandLine(root, Settings.ofThisProcess(), System.out::println).run(List.of(arguments)));
+        System.exit(
+                new CommandLine(root, LauncherSettings.ofThisProcess(), System.out::println).run(List.of(arguments)));
     }
 
     int run(List<String> arguments) {
@@ -95,8 +96,9 @@ public final class CommandLine {
             return WRONG_USE;
         }
         try {
-            return entry.command().run(Installation.at(root, given), arguments.subList(1, arguments.size()), say);
-        } catch (CannotStart e) {
+            return entry.command()
+                    .run(ArchiveInstallation.at(root, given), arguments.subList(1, arguments.size()), say);
+        } catch (StartFailedException e) {
             say.accept("jitrace " + name + ": " + e.getMessage());
             return FAILED;
         }
@@ -105,9 +107,9 @@ public final class CommandLine {
     /** Reads no settings, so that any user can ask. */
     private int version() {
         try {
-            say.accept("JiTrace " + Upgrade.version(root));
+            say.accept("JiTrace " + UpgradeCommand.version(root));
             return DONE;
-        } catch (CannotStart e) {
+        } catch (StartFailedException e) {
             say.accept("jitrace version: " + e.getMessage());
             return FAILED;
         }
@@ -122,7 +124,7 @@ public final class CommandLine {
         say.accept("Manual:   " + root.resolve("docs/operate/install.md"));
     }
 
-    private static int start(Installation installation, List<String> arguments, Consumer<String> tell) {
+    private static int start(ArchiveInstallation installation, List<String> arguments, Consumer<String> tell) {
         boolean service = arguments.equals(List.of("--service"));
         if (!service) {
             refuse(arguments);
@@ -132,61 +134,61 @@ public final class CommandLine {
         return Launcher.run(installation::settings, service ? NEEDS_A_PERSON : FAILED);
     }
 
-    private static int firstBrand(Installation installation, List<String> arguments, Consumer<String> tell) {
+    private static int firstBrand(ArchiveInstallation installation, List<String> arguments, Consumer<String> tell) {
         installation.refuseRootOnOthersData();
         if (installation.settings().application().demo()) {
-            throw new CannotStart(
+            throw new StartFailedException(
                     "The demo has its brands already. Start JiTrace in another data folder, without JITRACE_DEMO");
         }
         return FirstBrandCommand.run(installation.settings().home(), arguments, tell);
     }
 
-    private static int backup(Installation installation, List<String> arguments, Consumer<String> tell) {
+    private static int backup(ArchiveInstallation installation, List<String> arguments, Consumer<String> tell) {
         installation.refuseRootOnOthersData();
         return BackupCommands.backup(installation.settings(), arguments, tell);
     }
 
-    private static int restore(Installation installation, List<String> arguments, Consumer<String> tell) {
+    private static int restore(ArchiveInstallation installation, List<String> arguments, Consumer<String> tell) {
         installation.refuseRootOnOthersData();
         return BackupCommands.restore(installation.settings(), arguments, tell);
     }
 
-    private static int markRestored(Installation installation, List<String> arguments, Consumer<String> tell) {
+    private static int markRestored(ArchiveInstallation installation, List<String> arguments, Consumer<String> tell) {
         installation.refuseRootOnOthersData();
         return BackupCommands.markRestored(installation.settings(), arguments, tell);
     }
 
-    private static int replaceKey(Installation installation, List<String> arguments, Consumer<String> tell) {
+    private static int replaceKey(ArchiveInstallation installation, List<String> arguments, Consumer<String> tell) {
         refuse(arguments);
         installation.refuseRootOnOthersData();
         Path key = installation.settings().keyFile();
         if (DataFolder.inUse(installation.settings().home())) {
-            throw new CannotStart("JiTrace runs: stop it on all web nodes first");
+            throw new StartFailedException("JiTrace runs: stop it on all web nodes first");
         }
-        Secrets.replaceKey(key);
+        SecretFiles.replaceKey(key);
         tell.accept(key + " has a new key. Copy it to where you keep it, and to other web nodes.");
-        tell.accept("Start this node first: it encrypts everything anew, and needs " + Secrets.previousOf(key)
+        tell.accept("Start this node first: it encrypts everything anew, and needs " + SecretFiles.previousOf(key)
                 + " until it is ready.");
         return DONE;
     }
 
-    private static int servers(Installation installation, List<String> arguments, Consumer<String> tell) {
+    private static int servers(ArchiveInstallation installation, List<String> arguments, Consumer<String> tell) {
         refuse(arguments);
         PlacementCommands.list(installation.settings(), tell);
         return DONE;
     }
 
-    private static int move(Installation installation, List<String> arguments, Consumer<String> tell) {
+    private static int move(ArchiveInstallation installation, List<String> arguments, Consumer<String> tell) {
         PlacementCommands.move(installation.settings(), arguments, tell);
         return DONE;
     }
 
-    private static int doctor(Installation installation, List<String> arguments, Consumer<String> tell) {
+    private static int doctor(ArchiveInstallation installation, List<String> arguments, Consumer<String> tell) {
         refuse(arguments);
-        return new Doctor(installation).examine(tell) ? DONE : FAILED;
+        return new DoctorCommand(installation).examine(tell) ? DONE : FAILED;
     }
 
-    private static int stop(Installation installation, List<String> arguments, Consumer<String> tell) {
+    private static int stop(ArchiveInstallation installation, List<String> arguments, Consumer<String> tell) {
         refuse(arguments);
         Path home = installation.settings().home();
         Optional<RunningLauncher> running = RunningLauncher.of(home);
@@ -196,7 +198,7 @@ public final class CommandLine {
         }
         long pid = running.get().process().pid();
         if (!running.get().stop(STOPS_WITHIN)) {
-            throw new CannotStart("process " + pid + " still runs after " + STOPS_WITHIN.toSeconds()
+            throw new StartFailedException("process " + pid + " still runs after " + STOPS_WITHIN.toSeconds()
                     + " s. Run this as the user who started it; what it waits for stands in "
                     + home.resolve("log"));
         }
@@ -204,7 +206,7 @@ public final class CommandLine {
         return DONE;
     }
 
-    private static int status(Installation installation, List<String> arguments, Consumer<String> tell) {
+    private static int status(ArchiveInstallation installation, List<String> arguments, Consumer<String> tell) {
         refuse(arguments);
         Path home = installation.settings().home();
         Optional<RunningLauncher> running = RunningLauncher.of(home);
@@ -214,7 +216,7 @@ public final class CommandLine {
         }
         String process = "process " + running.get().process().pid() + ", " + home;
         Optional<String> address = running.get().address();
-        Optional<Readiness.Answer> health = address.flatMap(url -> new Readiness(url).health());
+        Optional<ReadinessProbe.Answer> health = address.flatMap(url -> new ReadinessProbe(url).health());
         if (address.isEmpty() || health.isEmpty()) {
             tell.accept("starting (" + process + ")");
             return FAILED;
@@ -229,7 +231,7 @@ public final class CommandLine {
 
     private static void refuse(List<String> arguments) {
         if (!arguments.isEmpty()) {
-            throw new CannotStart("takes no arguments, and got " + String.join(" ", arguments));
+            throw new StartFailedException("takes no arguments, and got " + String.join(" ", arguments));
         }
     }
 }

@@ -1,12 +1,12 @@
 package com.jitrace.launcher.cli;
 
 import com.jitrace.launcher.ear.EarWriter;
-import com.jitrace.launcher.plugins.JarStatus.Accepted;
 import com.jitrace.launcher.plugins.PluginFolder;
+import com.jitrace.launcher.plugins.PluginJarStatus.Accepted;
 import com.jitrace.launcher.plugins.PluginReport;
 import com.jitrace.launcher.plugins.ShippedPacks;
-import com.jitrace.launcher.settings.Settings;
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.settings.LauncherSettings;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,12 +18,12 @@ final class EarCommand {
     private EarCommand() {}
 
     /** A start goes on without a refused pack. Here a person is waiting, so nothing is written that lacks a brand's rules. */
-    static int run(Installation installation, List<String> arguments, Consumer<String> say) {
+    static int run(ArchiveInstallation installation, List<String> arguments, Consumer<String> say) {
         if (arguments.size() != 1 || !arguments.getFirst().endsWith(".ear")) {
             say.accept("usage: ear FILE.ear");
             return CommandLine.WRONG_USE;
         }
-        Settings settings = installation.settings();
+        LauncherSettings settings = installation.settings();
         Path application = settings.application().war();
         Path folder = settings.plugins().folder();
         say.accept("plugin folder  " + folder + (Files.isDirectory(folder) ? "" : " is not there"));
@@ -33,7 +33,8 @@ final class EarCommand {
                 say);
         packs.lines().forEach(say);
         if (!packs.refused().isEmpty()) {
-            throw new CannotStart("No EAR was written. Replace or remove the refused files, and run this again");
+            throw new StartFailedException(
+                    "No EAR was written. Replace or remove the refused files, and run this again");
         }
         Path target = Path.of(arguments.getFirst()).toAbsolutePath();
         EarWriter.write(

@@ -1,8 +1,8 @@
 package com.jitrace.launcher.cli;
 
 import com.jitrace.launcher.home.RunningLauncher;
-import com.jitrace.launcher.process.Deadline;
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.process.DeadlinePoller;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,15 +37,15 @@ public final class FirstBrandCommand {
             return CommandLine.WRONG_USE;
         }
         RunningLauncher running = RunningLauncher.of(home)
-                .orElseThrow(() -> new CannotStart("JiTrace does not run in " + home + ": start it first"));
+                .orElseThrow(() -> new StartFailedException("JiTrace does not run in " + home + ": start it first"));
         List<String> answer;
         try {
             answer = ask(home.resolve("operators"), request.get(), running);
         } catch (IOException e) {
-            throw new CannotStart("The data folder " + home + " cannot be used: " + e.getMessage(), e);
+            throw new StartFailedException("The data folder " + home + " cannot be used: " + e.getMessage(), e);
         }
         if (!answer.getFirst().equals("admitted")) {
-            throw new CannotStart(answer.getLast());
+            throw new StartFailedException(answer.getLast());
         }
         say.accept(request.get().getFirst()
                 + " is admitted and has its licence. Open this link within seven days, and choose a password:");
@@ -89,11 +89,11 @@ public final class FirstBrandCommand {
     }
 
     private static void await(Path file, RunningLauncher running) {
-        if (!Deadline.await(
+        if (!DeadlinePoller.await(
                         ANSWERS_WITHIN,
                         () -> Files.exists(file) || !running.process().alive())
                 || Files.notExists(file)) {
-            throw new CannotStart(
+            throw new StartFailedException(
                     "JiTrace has not answered. Run this again when bin/jitrace status says that it is ready");
         }
     }

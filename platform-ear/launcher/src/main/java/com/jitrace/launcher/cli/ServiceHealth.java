@@ -1,8 +1,8 @@
 package com.jitrace.launcher.cli;
 
 import com.jitrace.launcher.home.RunningLauncher;
-import com.jitrace.launcher.server.Readiness;
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.server.ReadinessProbe;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -20,10 +20,10 @@ final class ServiceHealth {
     private static final int CONNECT_MILLIS_MAX = 5_000;
 
     private final String address;
-    private final Optional<Readiness.Answer> answer;
+    private final Optional<ReadinessProbe.Answer> answer;
     private final Path manual;
 
-    private ServiceHealth(String address, Optional<Readiness.Answer> answer, Path manual) {
+    private ServiceHealth(String address, Optional<ReadinessProbe.Answer> answer, Path manual) {
         this.address = address;
         this.answer = answer;
         this.manual = manual;
@@ -34,7 +34,7 @@ final class ServiceHealth {
         return launcher.address()
                 .filter(ServiceHealth::listens)
                 .map(address -> new ServiceHealth(
-                        address, new Readiness(address).health(), archive.resolve("docs/operate/monitoring.md")));
+                        address, new ReadinessProbe(address).health(), archive.resolve("docs/operate/monitoring.md")));
     }
 
     private static boolean listens(String address) {
@@ -49,7 +49,7 @@ final class ServiceHealth {
     }
 
     String checkReadiness() {
-        Readiness.Answer given = answer.orElseThrow(
+        ReadinessProbe.Answer given = answer.orElseThrow(
                 () -> fault("The server at " + address + " has its port open and does not answer", "jitracedown"));
         if (given.status() != READY) {
             String causes = Stream.of("start", "database", "keys", "chain", "blocks")
@@ -82,7 +82,7 @@ final class ServiceHealth {
                 .filter(said -> !said.equals("ok"));
     }
 
-    private CannotStart fault(String what, String section) {
-        return new CannotStart(what.replaceFirst("\\.$", "") + ". See " + manual + "#" + section);
+    private StartFailedException fault(String what, String section) {
+        return new StartFailedException(what.replaceFirst("\\.$", "") + ". See " + manual + "#" + section);
     }
 }

@@ -1,12 +1,12 @@
 package com.jitrace.launcher.database;
 
 import com.jitrace.launcher.home.DataFolder;
-import com.jitrace.launcher.home.Secrets;
-import com.jitrace.launcher.process.Child;
-import com.jitrace.launcher.process.Deadline;
-import com.jitrace.launcher.process.PortHolder;
-import com.jitrace.launcher.settings.Settings.Login;
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.home.SecretFiles;
+import com.jitrace.launcher.process.ChildProcess;
+import com.jitrace.launcher.process.DeadlinePoller;
+import com.jitrace.launcher.process.PortOwnerFinder;
+import com.jitrace.launcher.settings.LauncherSettings.Login;
+import com.jitrace.launcher.trouble.StartFailedException;
 import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
  * An embedded MariaDB in the data folder. It is initialised at the first start, and listens on a free port of the
  * loopback address. Its two users get the passwords of the data folder at every start; root and anonymous users are removed.
  */
-public final class EmbeddedDatabase implements Database {
+public final class EmbeddedDatabase implements RunningDatabase {
     private static final Duration STARTS_WITHIN = Duration.ofSeconds(60);
     private static final Duration STOPS_WITHIN = Duration.ofSeconds(30);
     private static final Duration BOOTSTRAPS_WITHIN = Duration.ofSeconds(120);
@@ -42,12 +42,12 @@ public final class EmbeddedDatabase implements Database {
             Map.of("LC_ALL", "C.UTF-8", "TZ", "UTC", "PATH", "/usr/bin:/bin");
 
     private final DataFolder folder;
-    private final Child server;
+    private final ChildProcess server;
     private final String url;
     private final Login administrator;
     private final Login pool;
 
-    private EmbeddedDatabase(DataFolder folder, Child server, String url, Login administrator, Login pool) {
+    private EmbeddedDatabase(DataFolder folder, ChildProcess server, String url, Login administrator, Login pool) {
         this.folder = folder;
         this.server = server;
         this.url = url;
@@ -67,7 +67,7 @@ public final class EmbeddedDatabase implements Database {
             program.noteAsWriterOf(data);
             return start(folder, program, data);
         } catch (IOException e) {
-            throw new CannotStart("The embedded database cannot be prepared: " + e.getMessage(), e);
+            throw new StartFailedException("The embedded database cannot be prepared: " + e.getMessage(), e);
         }
     }
 
@@ -133,12 +133,12 @@ public final class EmbeddedDatabase implements Database {
             if (!process.waitFor(BOOTSTRAPS_WITHIN.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
                 process.destroyForcibly();
 
-                throw new CannotStart("The embedded database could not be initialised: see " + log);
+                throw new StartFailedException("The embedded database could not be initialised: see " + log);
             }
         } catch (InterruptedException e) {
             process.destroyForcibly();
             Thread.currentThread().interrupt();
-            throw new CannotStart("Interrupted while the embedded database was initialised", e);
+            throw new StartFailedException("Interrupted while the embedded database was initialised", e);
         }
         Files.delete(input);
         program.noteAsWriterOf(fresh);
@@ -151,8 +151,8 @@ public final class EmbeddedDatabase implements Database {
         Login administrator = new Login(ADMINISTRATOR, folder.secrets().password(ADMINISTRATOR_PASSWORD));
         Login pool = new Login("jitrace_app", folder.secrets().password("database-pool"));
         Path users = folder.tmp().resolve("users.sql");
-        Secrets.writePrivate(users, userStatements(administrator, pool).getBytes(StandardCharsets.UTF_8));
-        int port = PortHolder.choose("127.0.0.1", 0);
+        SecretFiles.writePrivate(users, userStatements(administrator, pool).getBytes(StandardCharsets.UTF_8));
+        int port = PortOwnerFinder.choose("127.0.0.1", 0);
         List<String> command = command(program, data, folder.tmp());
         command.addAll(List.of(
                 "--init-file=" + users,
@@ -167,8 +167,8 @@ public final class EmbeddedDatabase implements Database {
                 "--character-set-server=utf8mb4",
                 "--collation-server=utf8mb4_unicode_ci",
                 "--version=" + program.announcedVersion()));
-        Child server =
-                Child.start(new Child.Order("mariadbd", command, ENVIRONMENT, folder.log("mariadbd"), STOPS_WITHIN));
+        ChildProcess server = ChildProcess.start(
+                new ChildProcess.Order("mariadbd", command, ENVIRONMENT, folder.log("mariadbd"), STOPS_WITHIN));
         folder.remember(server);
         EmbeddedDatabase database =
                 new EmbeddedDatabase(folder, server, "jdbc:mysql://127.0.0.1:" + port + "/", administrator, pool);
@@ -202,14 +202,16 @@ public final class EmbeddedDatabase implements Database {
     }
 
     private void awaitLogins() {
-        boolean works = Deadline.await(
+        boolean works = DeadlinePoller.await(
                 STARTS_WITHIN,
                 () -> !server.alive()
                         || (server.logTail().contains("ready for connections")
-                                && Attempt.of(url, administrator, "SELECT 1") instanceof Attempt.Done
-                                && Attempt.of(poolUrl(), pool, "SELECT 1") instanceof Attempt.Done));
+                                && ConnectionAttempt.of(url, administrator, "SELECT 1")
+                                        instanceof ConnectionAttempt.Done
+                                && ConnectionAttempt.of(poolUrl(), pool, "SELECT 1")
+                                        instanceof ConnectionAttempt.Done));
         if (!works || !server.alive()) {
-            throw new CannotStart("The embedded database did not start: "
+            throw new StartFailedException("The embedded database did not start: "
                     + server.logTail()
                             .lines()
                             .filter(line -> line.contains("[ERROR]"))
@@ -219,7 +221,7 @@ public final class EmbeddedDatabase implements Database {
         }
     }
 
-    public Child process() {
+    public ChildProcess process() {
         return server;
     }
 

@@ -1,10 +1,10 @@
 package com.jitrace.launcher.database;
 
 import com.jitrace.launcher.home.DataFolder;
-import com.jitrace.launcher.process.Deadline;
-import com.jitrace.launcher.settings.Settings.DatabaseChoice.External;
-import com.jitrace.launcher.settings.Settings.Login;
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.process.DeadlinePoller;
+import com.jitrace.launcher.settings.LauncherSettings.DatabaseChoice.External;
+import com.jitrace.launcher.settings.LauncherSettings.Login;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** An external MySQL or MariaDB server. The launcher only checks both logins and creates the lobby. */
-public final class ExternalDatabase implements Database {
+public final class ExternalDatabase implements RunningDatabase {
     private static final Duration UP_WITHIN = Duration.ofSeconds(60);
     private static final int USUAL_PORT = 3306;
 
@@ -25,7 +25,7 @@ public final class ExternalDatabase implements Database {
     /** @param tmp folder for files that the driver reads */
     ExternalDatabase(External choice, Path tmp) {
         this.choice = choice;
-        this.options = Protection.options(choice, tmp);
+        this.options = DatabaseTlsOptions.options(choice, tmp);
     }
 
     /**
@@ -41,7 +41,7 @@ public final class ExternalDatabase implements Database {
         if (!database.listens()) {
             say.accept("the database at " + choice.url() + " does not answer yet; waiting up to " + upWithin.toSeconds()
                     + " s for it");
-            Deadline.await(upWithin, database::listens);
+            DeadlinePoller.await(upWithin, database::listens);
         }
         database.prepare();
         return database;
@@ -49,16 +49,16 @@ public final class ExternalDatabase implements Database {
 
     /** Checks the server and lets the pool into the lobby. */
     void prepare() {
-        List<String> faults = ServerCheck.lacks(choice);
+        List<String> faults = DatabaseServerCheck.lacks(choice);
         if (!faults.isEmpty()) {
-            throw new CannotStart(String.join(" ", faults));
+            throw new StartFailedException(String.join(" ", faults));
         }
         asAdministrator("CREATE DATABASE IF NOT EXISTS " + LOBBY);
-        if (poolLogin() instanceof Attempt.NoRight) {
+        if (poolLogin() instanceof ConnectionAttempt.NoRight) {
             letPoolIn();
         }
-        Attempt attempt = poolLogin();
-        if (!(attempt instanceof Attempt.Done)) {
+        ConnectionAttempt attempt = poolLogin();
+        if (!(attempt instanceof ConnectionAttempt.Done)) {
             throw refused(attempt, "pool", choice.poolSettings(), choice.pool());
         }
     }
@@ -67,44 +67,44 @@ public final class ExternalDatabase implements Database {
         URI server = URI.create(choice.url().substring("jdbc:".length()));
         try (Socket socket = new Socket()) {
             int port = server.getPort() < 0 ? USUAL_PORT : server.getPort();
-            socket.connect(new InetSocketAddress(server.getHost(), port), Attempt.CONNECT_MILLIS_MAX);
+            socket.connect(new InetSocketAddress(server.getHost(), port), ConnectionAttempt.CONNECT_MILLIS_MAX);
             return true;
         } catch (IOException e) {
             return false;
         }
     }
 
-    private Attempt poolLogin() {
-        return Attempt.of(poolUrl(), choice.pool(), "SELECT 1");
+    private ConnectionAttempt poolLogin() {
+        return ConnectionAttempt.of(poolUrl(), choice.pool(), "SELECT 1");
     }
 
     private void letPoolIn() {
         String user = choice.pool().user().replace("'", "''");
-        Attempt.Done hosts = asAdministrator("SELECT host FROM mysql.user WHERE user = '" + user + "'");
+        ConnectionAttempt.Done hosts = asAdministrator("SELECT host FROM mysql.user WHERE user = '" + user + "'");
         for (String host : hosts.answers()) {
             asAdministrator("GRANT SELECT ON " + LOBBY + ".* TO '" + user + "'@'" + host.replace("'", "''") + "'");
         }
     }
 
-    Attempt.Done asAdministrator(String sql) {
-        Attempt attempt = Attempt.of(choice.url() + "?" + options, choice.administrator(), sql);
-        if (attempt instanceof Attempt.Done done) {
+    ConnectionAttempt.Done asAdministrator(String sql) {
+        ConnectionAttempt attempt = ConnectionAttempt.of(choice.url() + "?" + options, choice.administrator(), sql);
+        if (attempt instanceof ConnectionAttempt.Done done) {
             return done;
         }
         throw refused(attempt, "administrator", choice.administratorSettings(), choice.administrator());
     }
 
-    private CannotStart refused(Attempt attempt, String who, String settings, Login login) {
-        if (attempt instanceof Attempt.WrongPassword) {
-            return new CannotStart("The database at " + choice.url() + " refuses the " + who + " " + login.user()
-                    + ": wrong user or password (" + settings + ")");
+    private StartFailedException refused(ConnectionAttempt attempt, String who, String settings, Login login) {
+        if (attempt instanceof ConnectionAttempt.WrongPassword) {
+            return new StartFailedException("The database at " + choice.url() + " refuses the " + who + " "
+                    + login.user() + ": wrong user or password (" + settings + ")");
         }
-        if (attempt instanceof Attempt.Unreachable unreachable) {
-            return new CannotStart("The database at " + choice.url() + " cannot be used by the " + who + " "
+        if (attempt instanceof ConnectionAttempt.Unreachable unreachable) {
+            return new StartFailedException("The database at " + choice.url() + " cannot be used by the " + who + " "
                     + login.user() + ": " + unreachable.detail() + " (" + choice.setting("URL") + ")");
         }
-        return new CannotStart("The " + who + " " + login.user() + " may not use the database " + LOBBY + " at "
-                + choice.url() + " (" + settings + ")");
+        return new StartFailedException("The " + who + " " + login.user() + " may not use the database " + LOBBY
+                + " at " + choice.url() + " (" + settings + ")");
     }
 
     @Override

@@ -1,6 +1,6 @@
 package com.jitrace.launcher.database;
 
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ record MariaDbProgram(Path executable, Path share, String number) {
 
     /** Prefers the version that has written the data, and never takes an older one. */
     static MariaDbProgram choose(Path home, Path data, String searchPath) throws IOException {
-        Optional<ServerVersion> writer = writerOf(data);
+        Optional<DatabaseServerVersion> writer = writerOf(data);
         List<MariaDbProgram> found = new ArrayList<>();
         if (isMachineOfThePackedOne()) {
             tried(MariaDbFiles.unpack(home.resolve("mariadb-" + PACKED_NUMBER)).resolve("bin/mariadbd"))
@@ -50,7 +50,7 @@ record MariaDbProgram(Path executable, Path share, String number) {
                 .or(() -> found.stream()
                         .filter(program -> !program.version().isBefore(writer.orElseThrow()))
                         .findFirst())
-                .orElseThrow(() -> new CannotStart(writer.orElseThrow() + " has written " + data
+                .orElseThrow(() -> new StartFailedException(writer.orElseThrow() + " has written " + data
                         + ", and this machine has only " + found.getLast().version()
                         + ": put a newer mariadbd on the PATH, or restore a backup into an empty data folder"));
     }
@@ -67,11 +67,11 @@ record MariaDbProgram(Path executable, Path share, String number) {
         return System.getProperty("os.name") + " " + System.getProperty("os.arch");
     }
 
-    static CannotStart noneRuns() {
+    static StartFailedException noneRuns() {
         if (isMachineOfThePackedOne()) {
             SystemLibraries.check();
         }
-        return new CannotStart(
+        return new StartFailedException(
                 "The packed database does not run here (" + machine()
                         + "): put mariadbd 10.6 or newer on the PATH (apt install mariadb-server-core, brew install mariadb), or set JITRACE_DB_URL");
     }
@@ -108,13 +108,13 @@ record MariaDbProgram(Path executable, Path share, String number) {
         }
     }
 
-    private static Optional<ServerVersion> writerOf(Path data) throws IOException {
+    private static Optional<DatabaseServerVersion> writerOf(Path data) throws IOException {
         if (Files.notExists(data.resolve("mysql"))) {
             return Optional.empty();
         }
         Path note = data.resolve(WRITTEN_BY);
-        return Optional.of(
-                ServerVersion.of((Files.exists(note) ? Files.readString(note).strip() : PACKED_NUMBER) + "-MariaDB"));
+        return Optional.of(DatabaseServerVersion.of(
+                (Files.exists(note) ? Files.readString(note).strip() : PACKED_NUMBER) + "-MariaDB"));
     }
 
     void noteAsWriterOf(Path data) throws IOException {
@@ -123,13 +123,14 @@ record MariaDbProgram(Path executable, Path share, String number) {
         }
     }
 
-    ServerVersion version() {
-        return ServerVersion.of(number + "-MariaDB");
+    DatabaseServerVersion version() {
+        return DatabaseServerVersion.of(number + "-MariaDB");
     }
 
     /** Connector/J asks a MySQL 8 for {@code transaction_isolation}, which MariaDB has from 11.1 on. */
     String announcedVersion() {
-        return (version().isBefore(new ServerVersion(true, 11, 1)) ? "5.7.19-" : "8.0.10-") + number + "-MariaDB";
+        return (version().isBefore(new DatabaseServerVersion(true, 11, 1)) ? "5.7.19-" : "8.0.10-") + number
+                + "-MariaDB";
     }
 
     Path base() {

@@ -23,7 +23,7 @@ final class PoolUrl {
      * would find that API in the application server and make a span for each statement.
      */
     static String of(String serverUrl, String options) {
-        return serverUrl + Database.LOBBY
+        return serverUrl + RunningDatabase.LOBBY
                 + "?allowMultiQueries=false&useServerPrepStmts=false&allowLoadLocalInfile=false"
                 + "&cachePrepStmts=true&prepStmtCacheSize=" + PARSED_MAX + "&prepStmtCacheSqlLimit="
                 + PARSED_CHARACTERS_MAX

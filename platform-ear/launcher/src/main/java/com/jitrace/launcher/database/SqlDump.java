@@ -34,10 +34,10 @@ public final class SqlDump {
     /** @param table in the connection's current database */
     public static void write(Connection connection, String table, Sink sink) throws IOException, SQLException {
         String name = "`" + table + "`";
-        sink.accept(Queries.list(connection, "SHOW CREATE TABLE " + name, row -> row.getString(2))
+        sink.accept(JdbcStatements.list(connection, "SHOW CREATE TABLE " + name, row -> row.getString(2))
                 .get(0)
                 .replace('\n', ' '));
-        try (Statement statement = Queries.streaming(connection);
+        try (Statement statement = JdbcStatements.streaming(connection);
                 ResultSet rows = statement.executeQuery("SELECT * FROM " + name)) {
             writeRows(name, rows, sink);
         }

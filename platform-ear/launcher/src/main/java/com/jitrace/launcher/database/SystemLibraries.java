@@ -1,6 +1,6 @@
 package com.jitrace.launcher.database;
 
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ final class SystemLibraries {
             }
         });
         if (!missing.isEmpty()) {
-            throw new CannotStart("The embedded database needs " + String.join(", ", missing)
+            throw new StartFailedException("The embedded database needs " + String.join(", ", missing)
                     + ": install what is missing, or use a database of your own (JITRACE_DB_URL)");
         }
     }
@@ -48,7 +48,7 @@ final class SystemLibraries {
             Process process = new ProcessBuilder(LINKER.toString(), "-p").start();
             return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new CannotStart("The libraries of this system cannot be listed: " + e.getMessage(), e);
+            throw new StartFailedException("The libraries of this system cannot be listed: " + e.getMessage(), e);
         }
     }
 }

@@ -1,8 +1,8 @@
 package com.jitrace.launcher.database;
 
 import com.jitrace.launcher.home.ScratchFolder;
-import com.jitrace.launcher.settings.Settings.DatabaseChoice.External;
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.settings.LauncherSettings.DatabaseChoice.External;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -14,21 +14,22 @@ public record TableCount(long tables, long organisations) {
 
     public static TableCount on(External server) {
         try (ScratchFolder stores = ScratchFolder.create();
-                Connection connection = new Access(
-                                server.url(), Protection.options(server, stores.path()), server.administrator())
+                Connection connection = new DatabaseAdminAccess(
+                                server.url(), DatabaseTlsOptions.options(server, stores.path()), server.administrator())
                         .connect()) {
-            List<String> databases = Installed.databasesOn(connection);
+            List<String> databases = InstalledDatabaseState.databasesOn(connection);
             long tables = 0;
             for (String database : databases) {
-                tables += Queries.tables(connection, database).size();
+                tables += JdbcStatements.tables(connection, database).size();
             }
             return new TableCount(
                     tables,
                     databases.stream()
-                            .filter(name -> !name.equals(Installed.CONTROL))
+                            .filter(name -> !name.equals(InstalledDatabaseState.CONTROL))
                             .count());
         } catch (SQLException e) {
-            throw new CannotStart("The tables at " + server.url() + " cannot be counted: " + Attempt.reason(e), e);
+            throw new StartFailedException(
+                    "The tables at " + server.url() + " cannot be counted: " + ConnectionAttempt.reason(e), e);
         }
     }
 
@@ -36,7 +37,7 @@ public record TableCount(long tables, long organisations) {
     public String check() {
         String count = tables + " for " + organisations + " organisations";
         if (tables > TABLES_WITHOUT_NOTE_MAX) {
-            throw new CannotStart(count + ". A managed MySQL may support only 50,000: add a database server");
+            throw new StartFailedException(count + ". A managed MySQL may support only 50,000: add a database server");
         }
         return count;
     }

@@ -74,7 +74,7 @@ public final class LiveReload {
             throws IOException, InterruptedException {
         List<Path> folders = new ArrayList<>(List.of(pages));
         modules.forEach(module -> folders.addAll(List.of(module.java(), module.resources())));
-        SourceWatch watch = new SourceWatch(folders);
+        SourceFileWatcher watch = new SourceFileWatcher(folders);
         say.accept("pages, texts and classes of tenant-web are taken over when you save them");
         while (!over.getAsBoolean()) {
             Thread.sleep(LOOKS_EVERY_MILLIS);

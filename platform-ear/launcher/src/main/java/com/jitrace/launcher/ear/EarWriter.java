@@ -1,6 +1,6 @@
 package com.jitrace.launcher.ear;
 
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,7 +45,7 @@ public final class EarWriter {
             }
             Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw new CannotStart(
+            throw new StartFailedException(
                     target + " cannot be written (" + e + "). Name a file in a folder with 250 MB free", e);
         }
     }

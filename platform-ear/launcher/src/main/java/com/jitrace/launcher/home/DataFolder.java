@@ -1,9 +1,9 @@
 package com.jitrace.launcher.home;
 
-import com.jitrace.launcher.process.Child;
-import com.jitrace.launcher.process.Deadline;
-import com.jitrace.launcher.process.Identity;
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.process.ChildProcess;
+import com.jitrace.launcher.process.DeadlinePoller;
+import com.jitrace.launcher.process.ProcessIdentity;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.channels.FileChannel;
@@ -46,7 +46,7 @@ public final class DataFolder implements AutoCloseable {
 
     private final Path root;
     private final FileChannel channel;
-    private final List<Child> children = new ArrayList<>();
+    private final List<ChildProcess> children = new ArrayList<>();
     private CompletableFuture<Void> oldTmpDeleted = CompletableFuture.completedFuture(null);
     private boolean stopping;
 
@@ -66,14 +66,14 @@ public final class DataFolder implements AutoCloseable {
             }
             folder = new DataFolder(root, lock(root));
         } catch (IOException e) {
-            throw new CannotStart(
+            throw new StartFailedException(
                     "The data folder " + root + " cannot be written (" + reason(e)
                             + "). Make it writable or choose another: JITRACE_HOME or -Djitrace.home=…",
                     e);
         }
         if (Files.exists(root.resolve(RESTORING))) {
             folder.close();
-            throw new CannotStart(
+            throw new StartFailedException(
                     "A restore into " + root + " did not finish, so its data are not complete. Empty the"
                             + " folder, drop the databases jitracecontrol and jt… if the server is your own, and restore again");
         }
@@ -85,7 +85,7 @@ public final class DataFolder implements AutoCloseable {
             return folder;
         } catch (IOException e) {
             folder.close();
-            throw new CannotStart("The data folder " + root + " cannot be prepared: " + reason(e), e);
+            throw new StartFailedException("The data folder " + root + " cannot be prepared: " + reason(e), e);
         }
     }
 
@@ -93,7 +93,7 @@ public final class DataFolder implements AutoCloseable {
     public static void refuseLongPath(Path root) {
         int bytes = root.resolve("run/db.sock").toString().getBytes(StandardCharsets.UTF_8).length;
         if (bytes > SOCKET_PATH_BYTES_MAX) {
-            throw new CannotStart("The path of the data folder is " + (bytes - SOCKET_PATH_BYTES_MAX)
+            throw new StartFailedException("The path of the data folder is " + (bytes - SOCKET_PATH_BYTES_MAX)
                     + " bytes too long for a socket (" + root
                     + "). Choose a shorter one: JITRACE_HOME or -Djitrace.home=…");
         }
@@ -119,7 +119,7 @@ public final class DataFolder implements AutoCloseable {
         } catch (OverlappingFileLockException e) {
             return true;
         } catch (IOException e) {
-            throw new CannotStart("The data folder " + root + " cannot be read: " + reason(e), e);
+            throw new StartFailedException("The data folder " + root + " cannot be read: " + reason(e), e);
         }
     }
 
@@ -139,32 +139,32 @@ public final class DataFolder implements AutoCloseable {
                     .findFirst()
                     .map(process -> " (process " + process.pid() + ")")
                     .orElse("");
-            throw new CannotStart("The data folder " + root + " is in use by another launcher" + holder
+            throw new StartFailedException("The data folder " + root + " is in use by another launcher" + holder
                     + ". Stop it or choose another folder: JITRACE_HOME or -Djitrace.home=…");
         }
         return channel;
     }
 
-    static List<Identity> processes(Path root) throws IOException {
+    static List<ProcessIdentity> processes(Path root) throws IOException {
         Path file = root.resolve("run/processes");
         return Files.exists(file)
                 ? Files.readAllLines(file).stream()
-                        .map(Identity::parse)
+                        .map(ProcessIdentity::parse)
                         .flatMap(Optional::stream)
                         .toList()
                 : List.of();
     }
 
     private void stopSurvivors(Consumer<String> say) throws IOException {
-        List<Identity> left = new ArrayList<>(processes(root));
+        List<ProcessIdentity> left = new ArrayList<>(processes(root));
         Collections.reverse(left);
-        for (Identity survivor : left) {
+        for (ProcessIdentity survivor : left) {
             if (survivor.alive() && !survivor.name().equals("launcher")) {
                 Optional<ProcessHandle> handle = ProcessHandle.of(survivor.pid());
                 handle.ifPresent(ProcessHandle::destroy);
-                if (!Deadline.await(SURVIVOR_STOPS_WITHIN, () -> !survivor.alive())) {
+                if (!DeadlinePoller.await(SURVIVOR_STOPS_WITHIN, () -> !survivor.alive())) {
                     handle.ifPresent(ProcessHandle::destroyForcibly);
-                    Deadline.await(SURVIVOR_STOPS_WITHIN, () -> !survivor.alive());
+                    DeadlinePoller.await(SURVIVOR_STOPS_WITHIN, () -> !survivor.alive());
                 }
                 say.accept("stopped " + survivor.name() + " (process " + survivor.pid()
                         + "), left running by an earlier start");
@@ -217,13 +217,13 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /** Records a running child process, so that the next start can stop it if this launcher is killed. */
-    public synchronized void remember(Child child) {
+    public synchronized void remember(ChildProcess child) {
         children.add(child);
         writeDown(child);
     }
 
     /** Records a child process in place of one that has ended, so that the order of stopping stays the same. */
-    public synchronized void replace(Child ended, Child child) {
+    public synchronized void replace(ChildProcess ended, ChildProcess child) {
         int place = children.indexOf(ended);
         if (place < 0) {
             children.add(child);
@@ -233,20 +233,20 @@ public final class DataFolder implements AutoCloseable {
         writeDown(child);
     }
 
-    private void writeDown(Child child) {
+    private void writeDown(ChildProcess child) {
         try {
             writeProcesses();
         } catch (IOException e) {
             child.stop();
-            throw new CannotStart("The data folder " + root + " cannot be written: " + reason(e), e);
+            throw new StartFailedException("The data folder " + root + " cannot be written: " + reason(e), e);
         }
         if (stopping) {
             child.stop();
-            throw new CannotStart("stopped while starting");
+            throw new StartFailedException("stopped while starting");
         }
     }
 
-    public synchronized void forget(Child child) {
+    public synchronized void forget(ChildProcess child) {
         children.remove(child);
         try {
             writeProcesses();
@@ -258,13 +258,13 @@ public final class DataFolder implements AutoCloseable {
 
     /** Stops all child processes, the youngest first. Children that are recorded later are stopped at once. */
     public void stopChildren() {
-        List<Child> youngestFirst;
+        List<ChildProcess> youngestFirst;
         synchronized (this) {
             stopping = true;
             youngestFirst = new ArrayList<>(children);
         }
         Collections.reverse(youngestFirst);
-        youngestFirst.forEach(Child::stop);
+        youngestFirst.forEach(ChildProcess::stop);
     }
 
     /** True as soon as {@link #stopChildren} was called. */
@@ -274,8 +274,8 @@ public final class DataFolder implements AutoCloseable {
 
     private void writeProcesses() throws IOException {
         List<String> lines = new ArrayList<>();
-        Identity.of("launcher", ProcessHandle.current().pid())
-                .map(Identity::line)
+        ProcessIdentity.of("launcher", ProcessHandle.current().pid())
+                .map(ProcessIdentity::line)
                 .ifPresent(lines::add);
         children.forEach(child -> lines.add(child.identity().line()));
         Path fresh = root.resolve("run/processes.new");
@@ -292,7 +292,7 @@ public final class DataFolder implements AutoCloseable {
         try {
             Files.writeString(root.resolve(ADDRESS), url);
         } catch (IOException e) {
-            throw new CannotStart("The data folder " + root + " cannot be written: " + reason(e), e);
+            throw new StartFailedException("The data folder " + root + " cannot be written: " + reason(e), e);
         }
     }
 
@@ -316,7 +316,8 @@ public final class DataFolder implements AutoCloseable {
                 delete(program);
             }
         } catch (IOException e) {
-            throw new CannotStart("An unpacked program of an earlier version cannot be deleted: " + reason(e), e);
+            throw new StartFailedException(
+                    "An unpacked program of an earlier version cannot be deleted: " + reason(e), e);
         }
     }
 
@@ -332,8 +333,8 @@ public final class DataFolder implements AutoCloseable {
         return root.resolve("run/db.sock");
     }
 
-    public Secrets secrets() {
-        return new Secrets(keys());
+    public SecretFiles secrets() {
+        return new SecretFiles(keys());
     }
 
     /** Releases the folder for another launcher. */
@@ -341,12 +342,12 @@ public final class DataFolder implements AutoCloseable {
     public void close() {
         oldTmpDeleted.join();
         try {
-            if (children.stream().noneMatch(Child::alive)) {
+            if (children.stream().noneMatch(ChildProcess::alive)) {
                 Files.deleteIfExists(root.resolve("run/processes"));
             }
             channel.close();
         } catch (IOException e) {
-            throw new CannotStart("The data folder " + root + " could not be freed: " + reason(e), e);
+            throw new StartFailedException("The data folder " + root + " could not be freed: " + reason(e), e);
         }
     }
 }

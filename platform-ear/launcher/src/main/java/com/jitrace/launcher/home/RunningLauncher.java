@@ -1,8 +1,8 @@
 package com.jitrace.launcher.home;
 
-import com.jitrace.launcher.process.Deadline;
-import com.jitrace.launcher.process.Identity;
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.process.DeadlinePoller;
+import com.jitrace.launcher.process.ProcessIdentity;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,12 +15,12 @@ import java.util.Optional;
  *
  * @param address where its server answers or will answer; empty while it has chosen no port yet
  */
-public record RunningLauncher(Identity process, Optional<String> address) {
+public record RunningLauncher(ProcessIdentity process, Optional<String> address) {
     /** Empty if no launcher uses this folder. */
     public static Optional<RunningLauncher> of(Path root) {
         for (Path folder : List.of(root, root.resolve("run"))) {
             if (Files.isDirectory(folder) && !Files.isReadable(folder)) {
-                throw new CannotStart("This user cannot read " + folder + ": run this as the folder's owner");
+                throw new StartFailedException("This user cannot read " + folder + ": run this as the folder's owner");
             }
         }
         try {
@@ -33,13 +33,13 @@ public record RunningLauncher(Identity process, Optional<String> address) {
                     .findFirst()
                     .map(process -> new RunningLauncher(process, url));
         } catch (IOException e) {
-            throw new CannotStart("The data folder " + root + " cannot be read: " + e.getMessage(), e);
+            throw new StartFailedException("The data folder " + root + " cannot be read: " + e.getMessage(), e);
         }
     }
 
     /** Asks it to stop everything in order. Returns false if it has not ended after this time. */
     public boolean stop(Duration within) {
         ProcessHandle.of(process.pid()).filter(handle -> process.alive()).ifPresent(ProcessHandle::destroy);
-        return Deadline.await(within, () -> !process.alive());
+        return DeadlinePoller.await(within, () -> !process.alive());
     }
 }

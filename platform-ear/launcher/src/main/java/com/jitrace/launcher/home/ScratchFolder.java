@@ -1,6 +1,6 @@
 package com.jitrace.launcher.home;
 
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +11,7 @@ public record ScratchFolder(Path path) implements AutoCloseable {
         try {
             return new ScratchFolder(Files.createTempDirectory("jitrace"));
         } catch (IOException e) {
-            throw new CannotStart("No temporary file can be written: " + e.getMessage() + ".", e);
+            throw new StartFailedException("No temporary file can be written: " + e.getMessage() + ".", e);
         }
     }
 
@@ -20,7 +20,8 @@ public record ScratchFolder(Path path) implements AutoCloseable {
         try {
             DataFolder.delete(path);
         } catch (IOException e) {
-            throw new CannotStart("The temporary folder " + path + " cannot be deleted: " + e.getMessage() + ".", e);
+            throw new StartFailedException(
+                    "The temporary folder " + path + " cannot be deleted: " + e.getMessage() + ".", e);
         }
     }
 }

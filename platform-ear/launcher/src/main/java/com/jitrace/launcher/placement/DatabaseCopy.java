@@ -1,6 +1,6 @@
 package com.jitrace.launcher.placement;
 
-import com.jitrace.launcher.database.Queries;
+import com.jitrace.launcher.database.JdbcStatements;
 import com.jitrace.launcher.database.SqlDump;
 import java.io.IOException;
 import java.sql.Connection;
@@ -27,15 +27,15 @@ final class DatabaseCopy {
 
     void copy(List<String> tables) throws IOException, SQLException {
         say.accept("Copying " + tables.size() + " tables");
-        Queries.execute(target, SqlDump.SESSION);
+        JdbcStatements.execute(target, SqlDump.SESSION);
         for (String table : tables) {
             SqlDump.write(source, table, statement -> {
-                Queries.execute(target, statement);
+                JdbcStatements.execute(target, statement);
                 characters += statement.length();
                 report(position(table, tables) + ", " + characters / 1_000_000 + " MB sent");
             });
         }
-        Queries.execute(target, "SET foreign_key_checks = 1, unique_checks = 1");
+        JdbcStatements.execute(target, "SET foreign_key_checks = 1, unique_checks = 1");
     }
 
     /** Throws if a row differs. */

@@ -1,34 +1,34 @@
 package com.jitrace.launcher.placement;
 
-import com.jitrace.launcher.database.Access;
-import com.jitrace.launcher.database.FurtherServer;
+import com.jitrace.launcher.database.AdditionalDatabaseServer;
+import com.jitrace.launcher.database.DatabaseAdminAccess;
 import com.jitrace.launcher.home.DataFolder;
 import com.jitrace.launcher.home.ScratchFolder;
-import com.jitrace.launcher.settings.Settings;
-import com.jitrace.launcher.settings.Settings.DatabaseChoice.External;
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.settings.LauncherSettings;
+import com.jitrace.launcher.settings.LauncherSettings.DatabaseChoice.External;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** {@code servers} and {@code move}. A refusal or a failure is a {@link CannotStart} with one line that says why. */
+/** {@code servers} and {@code move}. A refusal or a failure is a {@link StartFailedException} with one line that says why. */
 public final class PlacementCommands {
     private interface Work {
-        void run(Servers servers) throws SQLException;
+        void run(DatabaseServerList servers) throws SQLException;
     }
 
     private PlacementCommands() {}
 
     /** Lists each server with its organisations. */
-    public static void list(Settings settings, Consumer<String> say) {
+    public static void list(LauncherSettings settings, Consumer<String> say) {
         run(settings, servers -> {
-            List<Placement> all = new PlacementTable(servers).all();
+            List<OrganisationPlacement> all = new PlacementTable(servers).all();
             Set<Integer> numbers = new TreeSet<>(servers.numbers());
             all.forEach(placement -> numbers.add(placement.server()));
             for (int server : numbers) {
-                List<Placement> here =
+                List<OrganisationPlacement> here =
                         all.stream().filter(one -> one.server() == server).toList();
                 say.accept("server " + server + ", organisations: " + here.size() + ", " + state(servers, server));
                 here.forEach(placement -> say.accept(line(placement)));
@@ -36,16 +36,16 @@ public final class PlacementCommands {
         });
     }
 
-    private static String state(Servers servers, int server) {
+    private static String state(DatabaseServerList servers, int server) {
         try {
             servers.connection(server);
             return "up at " + servers.access(server).url();
-        } catch (CannotStart e) {
+        } catch (StartFailedException e) {
             return "DOWN: " + e.getMessage();
         }
     }
 
-    private static String line(Placement placement) {
+    private static String line(OrganisationPlacement placement) {
         String move = switch (placement.stage()) {
             case SETTLED -> "";
             case COPYING -> " (paused, moving to server " + placement.otherServer() + ")";
@@ -56,28 +56,31 @@ public final class PlacementCommands {
     }
 
     /** @param arguments the organisation's name or id, and the number of the target */
-    public static void move(Settings settings, List<String> arguments, Consumer<String> say) {
+    public static void move(LauncherSettings settings, List<String> arguments, Consumer<String> say) {
         if (arguments.size() != 2 || !arguments.get(1).matches("[1-9][0-9]?")) {
-            throw new CannotStart(
+            throw new StartFailedException(
                     "takes an organisation's name or id and a server's number, like: move \"Acme Ltd\" 2");
         }
         run(
                 settings,
-                servers -> new MovingOrganisation(servers, say)
-                        .move(arguments.get(0), Integer.parseInt(arguments.get(1))));
+                servers ->
+                        new OrganisationMover(servers, say).move(arguments.get(0), Integer.parseInt(arguments.get(1))));
     }
 
-    private static void run(Settings settings, Work work) {
+    private static void run(LauncherSettings settings, Work work) {
         if (!(settings.database() instanceof External) && !DataFolder.inUse(settings.home())) {
-            throw new CannotStart("The embedded database does not run: start JiTrace first");
+            throw new StartFailedException("The embedded database does not run: start JiTrace first");
         }
         try (ScratchFolder scratch = ScratchFolder.create();
-                Servers servers = new Servers(
-                        Access.ofRunning(settings, scratch.path()), FurtherServer.all(settings, scratch.path()))) {
+                DatabaseServerList servers = new DatabaseServerList(
+                        DatabaseAdminAccess.ofRunning(settings, scratch.path()),
+                        AdditionalDatabaseServer.all(settings, scratch.path()))) {
             work.run(servers);
         } catch (SQLException e) {
-            throw new CannotStart(
-                    "A database server failed: " + Servers.reason(e) + ". Run the command again when it works", e);
+            throw new StartFailedException(
+                    "A database server failed: " + DatabaseServerList.reason(e)
+                            + ". Run the command again when it works",
+                    e);
         }
     }
 }

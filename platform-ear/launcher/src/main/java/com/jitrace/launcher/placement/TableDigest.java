@@ -1,6 +1,6 @@
 package com.jitrace.launcher.placement;
 
-import com.jitrace.launcher.database.Queries;
+import com.jitrace.launcher.database.JdbcStatements;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -21,7 +21,7 @@ record TableDigest(long rows, BigInteger sum) {
         MessageDigest hash = sha256();
         long count = 0;
         BigInteger sum = BigInteger.ZERO;
-        try (Statement statement = Queries.streaming(connection);
+        try (Statement statement = JdbcStatements.streaming(connection);
                 ResultSet rows = statement.executeQuery("SELECT * FROM `" + table + "`")) {
             int columns = rows.getMetaData().getColumnCount();
             while (rows.next()) {

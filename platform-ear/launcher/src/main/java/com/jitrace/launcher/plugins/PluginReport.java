@@ -1,9 +1,9 @@
 package com.jitrace.launcher.plugins;
 
-import com.jitrace.launcher.plugins.JarStatus.Accepted;
-import com.jitrace.launcher.plugins.JarStatus.Reason;
-import com.jitrace.launcher.plugins.JarStatus.Refused;
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.plugins.PluginJarStatus.Accepted;
+import com.jitrace.launcher.plugins.PluginJarStatus.Reason;
+import com.jitrace.launcher.plugins.PluginJarStatus.Refused;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The results for all jars at one start; written to {@code plugins-report.json} in the data folder. */
-public record PluginReport(List<JarStatus> verdicts) {
+public record PluginReport(List<PluginJarStatus> verdicts) {
     public PluginReport {
         verdicts = List.copyOf(verdicts);
     }
@@ -96,7 +96,7 @@ public record PluginReport(List<JarStatus> verdicts) {
             Files.writeString(fresh, json());
             Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            throw new CannotStart("The report " + file + " cannot be written: " + e.getMessage(), e);
+            throw new StartFailedException("The report " + file + " cannot be written: " + e.getMessage(), e);
         }
     }
 

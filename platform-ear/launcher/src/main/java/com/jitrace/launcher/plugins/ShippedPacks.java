@@ -1,11 +1,11 @@
 package com.jitrace.launcher.plugins;
 
-import com.jitrace.launcher.plugins.JarStatus.Accepted;
-import com.jitrace.launcher.plugins.JarStatus.Reason;
-import com.jitrace.launcher.plugins.JarStatus.Refused;
-import com.jitrace.launcher.plugins.JarStatus.Trust;
+import com.jitrace.launcher.plugins.PluginJarStatus.Accepted;
+import com.jitrace.launcher.plugins.PluginJarStatus.Reason;
+import com.jitrace.launcher.plugins.PluginJarStatus.Refused;
+import com.jitrace.launcher.plugins.PluginJarStatus.Trust;
 import com.jitrace.launcher.settings.PackSelection;
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ public final class ShippedPacks {
      * another pack's rules in its place.
      */
     public static PluginReport addTo(PluginReport pluginFolder, PackSelection selection, Consumer<String> say) {
-        List<JarStatus> all = new ArrayList<>(pluginFolder.verdicts());
+        List<PluginJarStatus> all = new ArrayList<>(pluginFolder.verdicts());
         for (String id : selection.among(ids(selection.folder()))) {
             pluginFolder.verdicts().stream()
                     .filter(jar -> jar.id().equals(id))
@@ -53,14 +53,14 @@ public final class ShippedPacks {
                     .sorted()
                     .toList();
         } catch (IOException e) {
-            throw new CannotStart("The shipped packs in " + folder + " cannot be read: " + e.getMessage(), e);
+            throw new StartFailedException("The shipped packs in " + folder + " cannot be read: " + e.getMessage(), e);
         }
     }
 
-    private static JarStatus read(Path file, String id) {
+    private static PluginJarStatus read(Path file, String id) {
         try {
             new JarFile(file.toFile()).close(); // fails for a file that was cut off
-            return new Accepted(file, Examination.sha256(file), id, Trust.SHIPPED);
+            return new Accepted(file, PluginJarInspector.sha256(file), id, Trust.SHIPPED);
         } catch (IOException e) {
             return new Refused(file, "", id, Reason.NOT_A_JAR, e.getMessage() + "; unpack JiTrace again");
         }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The main class of the server's process; {@link UnpackedServer} adds it to the boot jar, so it uses only the JDK.
+ * The main class of the server's process; {@link UnpackedPayara} adds it to the boot jar, so it uses only the JDK.
  *
  * <p>When Payara scans an application, it follows each type that a class names, and the types that those name, through all libraries. That takes
  * a fifth of a start and finds nothing. There is no setting for it, so this class extends Payara's list of packages that it does not follow.

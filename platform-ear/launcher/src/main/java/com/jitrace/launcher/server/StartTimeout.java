@@ -1,6 +1,6 @@
 package com.jitrace.launcher.server;
 
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -35,7 +35,7 @@ final class StartTimeout {
      */
     boolean await(Duration longest, Supplier<String> report, BooleanSupplier condition) {
         long end = System.nanoTime() + longest.toNanos();
-        while (!Deadline.await(looksEvery, condition)) {
+        while (!DeadlinePoller.await(looksEvery, condition)) {
             if (Thread.currentThread().isInterrupted()) {
                 return false;
             }

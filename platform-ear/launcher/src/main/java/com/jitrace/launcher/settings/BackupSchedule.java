@@ -1,6 +1,6 @@
 package com.jitrace.launcher.settings;
 
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 public record BackupSchedule(Path folder, int everyHours, int kept, boolean keys) {
     public BackupSchedule {
         if (everyHours < 1 || kept < 1) {
-            throw new CannotStart("JITRACE_BACKUP_HOURS and JITRACE_BACKUPS_KEPT must be at least 1");
+            throw new StartFailedException("JITRACE_BACKUP_HOURS and JITRACE_BACKUPS_KEPT must be at least 1");
         }
     }
 
@@ -27,20 +27,20 @@ public record BackupSchedule(Path folder, int everyHours, int kept, boolean keys
         }
         Path folder = root.resolve(named).normalize();
         if (folder.startsWith(home)) {
-            throw new CannotStart(
+            throw new StartFailedException(
                     "JITRACE_BACKUP_FOLDER must be outside the data folder " + home + ", best on another disk");
         }
         return Optional.of(new BackupSchedule(
                 folder,
-                Settings.number(lookUp, "JITRACE_BACKUP_HOURS", 6),
-                Settings.number(lookUp, "JITRACE_BACKUPS_KEPT", 28),
-                Settings.yes(lookUp, "JITRACE_BACKUP_KEYS", true)));
+                LauncherSettings.number(lookUp, "JITRACE_BACKUP_HOURS", 6),
+                LauncherSettings.number(lookUp, "JITRACE_BACKUPS_KEPT", 28),
+                LauncherSettings.yes(lookUp, "JITRACE_BACKUP_KEYS", true)));
     }
 
     /** The folder is not created, because a missing one may be a disk that is not mounted. */
     public void checkFolder() {
         if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
-            throw new CannotStart(
+            throw new StartFailedException(
                     folder
                             + " is no folder that this user can write to: create or mount it, and name it as ReadWritePaths in jitrace.service (JITRACE_BACKUP_FOLDER)");
         }

@@ -1,9 +1,9 @@
 package com.jitrace.launcher.settings;
 
-import com.jitrace.launcher.settings.Settings.DatabaseChoice;
-import com.jitrace.launcher.settings.Settings.DatabaseChoice.External;
-import com.jitrace.launcher.settings.Settings.Login;
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.settings.LauncherSettings.DatabaseChoice;
+import com.jitrace.launcher.settings.LauncherSettings.DatabaseChoice.External;
+import com.jitrace.launcher.settings.LauncherSettings.Login;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,7 +49,7 @@ public final class DatabaseSettings {
             if (!url(server).isEmpty()) {
                 Integer same = numbers.put(url(server), server);
                 if (same != null) {
-                    throw new CannotStart(name(server, "URL") + " and " + name(same, "URL")
+                    throw new StartFailedException(name(server, "URL") + " and " + name(same, "URL")
                             + " name the same server: correct one of them");
                 }
                 further.add(external(server));
@@ -76,7 +76,7 @@ public final class DatabaseSettings {
     private String needed(int server, String setting) {
         String value = lookUp.apply(name(server, setting));
         if (value.isEmpty()) {
-            throw new CannotStart(name(server, setting) + " is missing: with " + name(server, "URL")
+            throw new StartFailedException(name(server, setting) + " is missing: with " + name(server, "URL")
                     + " the logins of the administrator and of the pool are needed too");
         }
         return value;

@@ -1,6 +1,6 @@
 package com.jitrace.launcher.settings;
 
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param setting {@code all}, {@code none}, or ids separated by commas
  */
 public record PackSelection(Path folder, String setting) {
-    /** @throws CannotStart if the setting names a pack that is not shipped */
+    /** @throws StartFailedException if the setting names a pack that is not shipped */
     public List<String> among(List<String> shipped) {
         List<String> chosen = switch (setting) {
             case "all" -> shipped;
@@ -21,8 +21,8 @@ public record PackSelection(Path folder, String setting) {
                 Stream.of(setting.split(",")).map(String::strip).distinct().toList();
         };
         if (!shipped.containsAll(chosen)) {
-            throw new CannotStart("JITRACE_SHIPPED_PACKS must be all, none, or some of " + String.join(",", shipped)
-                    + ", not " + setting);
+            throw new StartFailedException("JITRACE_SHIPPED_PACKS must be all, none, or some of "
+                    + String.join(",", shipped) + ", not " + setting);
         }
         return chosen;
     }

@@ -1,6 +1,6 @@
 package com.jitrace.launcher.settings;
 
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -36,15 +36,15 @@ public final class SettingsFile {
             Matcher setting = LINE.matcher(line);
             String place = "Line " + number + " of " + file;
             if (!setting.matches()) {
-                throw new CannotStart(place + " must look like JITRACE_PORT=8080");
+                throw new StartFailedException(place + " must look like JITRACE_PORT=8080");
             }
             String name = setting.group(1);
             if (!known.contains(DatabaseSettings.withoutNumber(name))) {
-                throw new CannotStart(place + " sets " + name + ", which is no setting of this file: see the sample"
-                        + " etc/jitrace.conf for their names");
+                throw new StartFailedException(place + " sets " + name
+                        + ", which is no setting of this file: see the sample" + " etc/jitrace.conf for their names");
             }
             if (settings.put(name, unquoted(setting.group(2))) != null) {
-                throw new CannotStart(place + " sets " + name + " again: leave one of the two lines");
+                throw new StartFailedException(place + " sets " + name + " again: leave one of the two lines");
             }
         }
         return settings;
@@ -54,7 +54,7 @@ public final class SettingsFile {
         try {
             return Files.readAllLines(file, StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new CannotStart(
+            throw new StartFailedException(
                     "The settings file " + file + " cannot be read ("
                             + e.getClass().getSimpleName()
                             + "): correct its name (JITRACE_CONF) or its rights, or run this as the user of the service",

@@ -3,7 +3,7 @@ package com.jitrace.launcher.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.launcher.database.SqlDump;
-import com.jitrace.launcher.settings.Settings;
+import com.jitrace.launcher.settings.LauncherSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,9 +22,9 @@ class BackupCommandsTest {
 
     private final List<String> said = new ArrayList<>();
 
-    private Settings settings() {
+    private LauncherSettings settings() {
         Map<String, String> all = Map.of("JITRACE_ROOT", place.toString(), "JITRACE_HOME", "home");
-        return Settings.from(name -> all.getOrDefault(name, ""));
+        return LauncherSettings.from(name -> all.getOrDefault(name, ""));
     }
 
     private String backup(String... arguments) {
@@ -68,15 +68,17 @@ class BackupCommandsTest {
         assertThat(restore(Files.writeString(place.resolve("text.tar.gz"), "no archive")))
                 .startsWith("The restore failed: ");
         assertThat(restore(written("other.txt", "x"))).endsWith("is no backup of JiTrace");
-        assertThat(restore(written(Label.NAME, "jitrace-backup 2\n"))).contains("made by a newer version");
-        assertThat(restore(written(Label.NAME, "jitrace-backup 1\nmoment x"))).contains("damaged label");
+        assertThat(restore(written(BackupManifest.NAME, "jitrace-backup 2\n"))).contains("made by a newer version");
+        assertThat(restore(written(BackupManifest.NAME, "jitrace-backup 1\nmoment x")))
+                .contains("damaged label");
         assertThat(place.resolve("home")).doesNotExist();
     }
 
     @Test
     void aFolderWithDataIsNotTouched() throws IOException {
         Path db = Files.createDirectories(place.resolve("home/db"));
-        Path file = written(Label.NAME, "jitrace-backup 1\nmoment 2000-01-01T00:00:00Z\nheight 3\nkeys true\n");
+        Path file =
+                written(BackupManifest.NAME, "jitrace-backup 1\nmoment 2000-01-01T00:00:00Z\nheight 3\nkeys true\n");
         assertThat(restore(file)).contains("has data already: db");
         assertThat(db).isEmptyDirectory();
     }

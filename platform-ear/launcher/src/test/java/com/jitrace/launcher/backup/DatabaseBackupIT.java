@@ -3,16 +3,16 @@ package com.jitrace.launcher.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.launcher.database.Access;
-import com.jitrace.launcher.database.Database;
+import com.jitrace.launcher.database.AdditionalDatabaseServer;
+import com.jitrace.launcher.database.DatabaseAdminAccess;
 import com.jitrace.launcher.database.EmbeddedDatabase;
-import com.jitrace.launcher.database.FurtherServer;
-import com.jitrace.launcher.database.Installed;
-import com.jitrace.launcher.database.Queries;
+import com.jitrace.launcher.database.InstalledDatabaseState;
+import com.jitrace.launcher.database.JdbcStatements;
+import com.jitrace.launcher.database.RunningDatabase;
 import com.jitrace.launcher.home.DataFolder;
-import com.jitrace.launcher.placement.Servers;
-import com.jitrace.launcher.placement.Snapshot;
-import com.jitrace.launcher.settings.Settings;
+import com.jitrace.launcher.placement.DatabaseServerList;
+import com.jitrace.launcher.placement.MultiServerSnapshot;
+import com.jitrace.launcher.settings.LauncherSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -43,39 +43,41 @@ class DatabaseBackupIT {
     void anOrganisationReturnsToItsServerOrElseToTheFirst() throws IOException, SQLException {
         try (DataFolder one = DataFolder.open(folder.resolve("1"), said::add);
                 DataFolder two = DataFolder.open(folder.resolve("2"), said::add);
-                Database first = EmbeddedDatabase.start(one);
-                Database second = EmbeddedDatabase.start(two);
-                Servers alone = new Servers(Access.to(first), List.of());
-                Servers both = new Servers(
-                        Access.to(first),
-                        FurtherServer.all(
-                                Settings.from(name -> second.environment(2).getOrDefault(name, "")), folder))) {
+                RunningDatabase first = EmbeddedDatabase.start(one);
+                RunningDatabase second = EmbeddedDatabase.start(two);
+                DatabaseServerList alone = new DatabaseServerList(DatabaseAdminAccess.to(first), List.of());
+                DatabaseServerList both = new DatabaseServerList(
+                        DatabaseAdminAccess.to(first),
+                        AdditionalDatabaseServer.all(
+                                LauncherSettings.from(
+                                        name -> second.environment(2).getOrDefault(name, "")),
+                                folder))) {
             DatabaseRestore ontoBoth = DatabaseRestore.onto(both);
             install(both);
-            List<String> content = Queries.texts(both.connection(2), CONTENT);
+            List<String> content = JdbcStatements.texts(both.connection(2), CONTENT);
             assertThatThrownBy(() -> backUp(alone, both)).hasMessageContaining("JITRACE_DB_2_URL");
             backUp(both, alone);
             assertThat(said).containsOnlyOnce("A table was created or changed during the backup");
-            Queries.execute(both.connection(1), "DROP DATABASE jitracecontrol");
+            JdbcStatements.execute(both.connection(1), "DROP DATABASE jitracecontrol");
             assertThatThrownBy(() -> DatabaseRestore.onto(both))
                     .hasMessageContaining("choose an empty server (JITRACE_DB_2_URL)");
-            Queries.execute(both.connection(2), "DROP DATABASE " + DATABASE);
+            JdbcStatements.execute(both.connection(2), "DROP DATABASE " + DATABASE);
 
             restore(ontoBoth);
-            assertThat(Queries.texts(both.connection(2), CONTENT)).isEqualTo(content);
-            assertThat(Queries.texts(both.connection(1), PLACEMENT)).containsExactly("2");
+            assertThat(JdbcStatements.texts(both.connection(2), CONTENT)).isEqualTo(content);
+            assertThat(JdbcStatements.texts(both.connection(1), PLACEMENT)).containsExactly("2");
             ontoBoth.undo(new IOException());
-            assertThat(Installed.databasesOn(both.connection(2))).isEmpty();
+            assertThat(InstalledDatabaseState.databasesOn(both.connection(2))).isEmpty();
 
             restore(DatabaseRestore.onto(alone));
-            assertThat(Queries.texts(alone.connection(1), CONTENT)).isEqualTo(content);
-            assertThat(Queries.texts(alone.connection(1), PLACEMENT)).containsExactly("1");
+            assertThat(JdbcStatements.texts(alone.connection(1), CONTENT)).isEqualTo(content);
+            assertThat(JdbcStatements.texts(alone.connection(1), PLACEMENT)).containsExactly("1");
             assertThat(said).anyMatch(line -> line.contains("no database server 2"));
         }
     }
 
     /** The organisation's table is larger than one file of the dump. */
-    private static void install(Servers servers) throws IOException, SQLException {
+    private static void install(DatabaseServerList servers) throws IOException, SQLException {
         Path migration = Path.of(
                 System.getProperty("jitrace.root", "../.."),
                 "sql/src/main/resources/db/control/V16__servers_of_organisations.sql");
@@ -95,22 +97,23 @@ class DatabaseBackupIT {
 
     private static void run(Connection connection, String script) throws SQLException {
         for (String statement : script.split(";\n", -1)) {
-            Queries.execute(connection, statement);
+            JdbcStatements.execute(connection, statement);
         }
     }
 
     /** The other connections create a table after the first snapshot. */
-    private void backUp(Servers servers, Servers other) throws IOException, SQLException {
-        Snapshot.read(servers, said::add, snapshot -> {
-            Queries.execute(other.connection(1), "CREATE TABLE IF NOT EXISTS jitracecontrol.young SELECT 1 AS id");
+    private void backUp(DatabaseServerList servers, DatabaseServerList other) throws IOException, SQLException {
+        MultiServerSnapshot.read(servers, said::add, snapshot -> {
+            JdbcStatements.execute(
+                    other.connection(1), "CREATE TABLE IF NOT EXISTS jitracecontrol.young SELECT 1 AS id");
             write(snapshot);
         });
     }
 
-    private void write(Snapshot snapshot) throws IOException, SQLException {
+    private void write(MultiServerSnapshot snapshot) throws IOException, SQLException {
         try (BackupFile backup = BackupFile.create(folder.resolve("backup.tar.gz"))) {
             assertThat(snapshot.height()).isEqualTo(7);
-            for (Snapshot.Part part : snapshot.parts()) {
+            for (MultiServerSnapshot.Part part : snapshot.parts()) {
                 new DatabaseDump(part, backup).write();
             }
             backup.finish();

@@ -3,7 +3,7 @@ package com.jitrace.launcher.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.launcher.home.DataFolder;
-import com.jitrace.launcher.process.PortHolder;
+import com.jitrace.launcher.process.PortOwnerFinder;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,7 +37,7 @@ class CommandLineTest {
         conf = Files.writeString(
                 root.resolve("my.conf"), "JITRACE_HOME=data\nJITRACE_BASE_URL=https://trace.example.com\n");
         environment.put("JITRACE_CONF", conf.toString());
-        environment.put("JITRACE_PORT", Integer.toString(PortHolder.choose("127.0.0.1", 0)));
+        environment.put("JITRACE_PORT", Integer.toString(PortOwnerFinder.choose("127.0.0.1", 0)));
     }
 
     @Test
@@ -207,7 +207,7 @@ class CommandLineTest {
     @Test
     void aDatabaseThatCannotBeReachedIsNamedWithoutItsPassword() {
         environment.putAll(Map.of(
-                "JITRACE_DB_URL", "jdbc:mysql://127.0.0.1:" + PortHolder.choose("127.0.0.1", 0) + "/",
+                "JITRACE_DB_URL", "jdbc:mysql://127.0.0.1:" + PortOwnerFinder.choose("127.0.0.1", 0) + "/",
                 "JITRACE_DB_ADMIN_USER", "admin",
                 "JITRACE_DB_ADMIN_PASSWORD", "admin-secret",
                 "JITRACE_DB_USER", "app",

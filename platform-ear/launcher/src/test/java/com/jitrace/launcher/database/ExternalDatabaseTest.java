@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.launcher.home.DataFolder;
-import com.jitrace.launcher.process.PortHolder;
-import com.jitrace.launcher.settings.Settings.DatabaseChoice.External;
-import com.jitrace.launcher.settings.Settings.Login;
+import com.jitrace.launcher.process.PortOwnerFinder;
+import com.jitrace.launcher.settings.LauncherSettings.DatabaseChoice.External;
+import com.jitrace.launcher.settings.LauncherSettings.Login;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -29,7 +29,7 @@ class ExternalDatabaseTest {
 
     @Test
     void aServerThatNeverComesIsNamed() {
-        int port = PortHolder.choose("127.0.0.1", 0);
+        int port = PortOwnerFinder.choose("127.0.0.1", 0);
         assertThatThrownBy(() -> check(port, Duration.ofMillis(200)))
                 .hasMessageContaining("cannot be used by the administrator admin")
                 .hasMessageContaining("JITRACE_DB_URL");
@@ -38,7 +38,7 @@ class ExternalDatabaseTest {
 
     @Test
     void aServerThatIsLateIsAskedOnceItIsThere() throws Exception {
-        int port = PortHolder.choose("127.0.0.1", 0);
+        int port = PortOwnerFinder.choose("127.0.0.1", 0);
         CompletableFuture<Integer> calls = new CompletableFuture<>();
         Thread late = new Thread(() -> calls.complete(answerLate(port)));
         late.start();

@@ -3,7 +3,7 @@ package com.jitrace.launcher.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ class MariaDbProgramTest {
     @Test
     void oneLineSaysWhatToInstall() {
         assertThatThrownBy(() -> choose("10.5.1"))
-                .isInstanceOf(CannotStart.class)
+                .isInstanceOf(StartFailedException.class)
                 .hasMessageContainingAll("mariadb-server-core", "JITRACE_DB_URL")
                 .hasMessageNotContaining("\n");
     }

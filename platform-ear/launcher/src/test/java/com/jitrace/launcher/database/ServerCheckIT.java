@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.launcher.home.DataFolder;
-import com.jitrace.launcher.settings.Settings.DatabaseChoice.External;
-import com.jitrace.launcher.settings.Settings.Login;
+import com.jitrace.launcher.settings.LauncherSettings.DatabaseChoice.External;
+import com.jitrace.launcher.settings.LauncherSettings.Login;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ class ServerCheckIT {
     void anAdministratorWithoutRightsIsToldTheLinesThatGiveThem() {
         run("CREATE OR REPLACE USER 'least'@'127.0.0.1' IDENTIFIED BY '" + LEAST.password() + "'");
         run("DROP ROLE IF EXISTS jitrace_lobby");
-        List<String> grants = AdministratorRights.grants(true, "'least'@'127.0.0.1'");
+        List<String> grants = DatabaseAdminRights.grants(true, "'least'@'127.0.0.1'");
         for (String grant : grants) {
             assertThat(lacks(LEAST, database.pool()))
                     .singleElement()
@@ -88,11 +88,12 @@ class ServerCheckIT {
 
     @Test
     void versionsAreReadInEachFormThatServersWrite() {
-        assertThat(ServerVersion.of("5.7.44-log").isTooOld()).isTrue();
-        assertThat(ServerVersion.of("8.4.2").isTooOld()).isFalse();
-        assertThat(ServerVersion.of("5.5.5-10.5.29-MariaDB").isTooOld()).isTrue();
-        assertThat(ServerVersion.of("10.11.18-MariaDB-0+deb12u1")).hasToString("MariaDB 10.11");
-        assertThat(ServerVersion.of("11.8.9-MariaDB-0+deb13u1 from Debian").isTooOld())
+        assertThat(DatabaseServerVersion.of("5.7.44-log").isTooOld()).isTrue();
+        assertThat(DatabaseServerVersion.of("8.4.2").isTooOld()).isFalse();
+        assertThat(DatabaseServerVersion.of("5.5.5-10.5.29-MariaDB").isTooOld()).isTrue();
+        assertThat(DatabaseServerVersion.of("10.11.18-MariaDB-0+deb12u1")).hasToString("MariaDB 10.11");
+        assertThat(DatabaseServerVersion.of("11.8.9-MariaDB-0+deb13u1 from Debian")
+                        .isTooOld())
                 .isFalse();
     }
 
@@ -102,8 +103,8 @@ class ServerCheckIT {
                 Files.readString(Path.of(System.getProperty("jitrace.root", "../.."), "docs/operate/install.md"));
         for (boolean mariaDb : List.of(true, false)) {
             assertThat(manual.replaceAll("\\s+", " "))
-                    .contains(AdministratorRights.grants(mariaDb, "'jitrace_admin'@'%'"))
-                    .contains(AdministratorRights.grantsWithoutWildcards("'jitrace_admin'@'%'"));
+                    .contains(DatabaseAdminRights.grants(mariaDb, "'jitrace_admin'@'%'"))
+                    .contains(DatabaseAdminRights.grantsWithoutWildcards("'jitrace_admin'@'%'"));
         }
     }
 
@@ -120,11 +121,12 @@ class ServerCheckIT {
     }
 
     private static List<String> lacks(Login administrator, Login pool) {
-        return ServerCheck.lacks(new External(External.FIRST, database.url(), administrator, pool, Optional.empty()));
+        return DatabaseServerCheck.lacks(
+                new External(External.FIRST, database.url(), administrator, pool, Optional.empty()));
     }
 
     private static void run(String sql) {
-        assertThat(Attempt.of(database.url() + "?" + database.options(), database.administrator(), sql))
-                .isInstanceOf(Attempt.Done.class);
+        assertThat(ConnectionAttempt.of(database.url() + "?" + database.options(), database.administrator(), sql))
+                .isInstanceOf(ConnectionAttempt.Done.class);
     }
 }

@@ -41,7 +41,7 @@ class ModuleSourcesTest {
 
     @Test
     void aSavedClassAndTextAreFoundCompiledAndPutIntoTheJar() throws Exception {
-        SourceWatch watch = new SourceWatch(List.of(module.java(), module.resources()));
+        SourceFileWatcher watch = new SourceFileWatcher(List.of(module.java(), module.resources()));
         Path source = Files.writeString(
                 module.java().resolve("Bottle.java"),
                 "public class Bottle { public String toString() { return \"red\"; } }");

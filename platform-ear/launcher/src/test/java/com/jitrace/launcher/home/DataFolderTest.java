@@ -3,8 +3,8 @@ package com.jitrace.launcher.home;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.launcher.process.Child;
-import com.jitrace.launcher.process.Identity;
+import com.jitrace.launcher.process.ChildProcess;
+import com.jitrace.launcher.process.ProcessIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ class DataFolderTest {
     void aChildLeftBehindIsStoppedAndALookAlikeIsNot() throws Exception {
         Process foreign = new ProcessBuilder("sleep", "300").start();
         try (DataFolder first = DataFolder.open(root, said::add)) {
-            Child child = Child.start(new Child.Order(
+            ChildProcess child = ChildProcess.start(new ChildProcess.Order(
                     "mariadbd",
                     List.of("sleep", "300"),
                     Map.of("PATH", "/usr/bin:/bin"),
@@ -36,9 +36,10 @@ class DataFolderTest {
             first.remember(child);
             // The state after kill -9: the record stays. One more line has the id of a foreign process with another
             // start tick.
-            Identity other = Identity.of("micro", foreign.pid()).orElseThrow();
+            ProcessIdentity other = ProcessIdentity.of("micro", foreign.pid()).orElseThrow();
             String record = child.identity().line() + "\n"
-                    + new Identity("micro", other.pid(), other.startTick() + 1, other.boot()).line() + "\nrubbish\n";
+                    + new ProcessIdentity("micro", other.pid(), other.startTick() + 1, other.boot()).line()
+                    + "\nrubbish\n";
             Files.writeString(root.resolve("run/processes"), record);
             Path copy = Files.createDirectories(root.resolve("other/run")).resolve("processes");
             Files.writeString(copy, record);
@@ -54,11 +55,11 @@ class DataFolderTest {
     @Test
     void whoeverTakesOverFromAChildStandsInItsPlaceAndIsStoppedInItsTurn() throws IOException {
         try (DataFolder folder = DataFolder.open(root, said::add)) {
-            Child first = sleeping(folder, "validator-2");
+            ChildProcess first = sleeping(folder, "validator-2");
             folder.remember(first);
             folder.remember(sleeping(folder, "micro"));
             first.stop();
-            Child second = sleeping(folder, "validator-2");
+            ChildProcess second = sleeping(folder, "validator-2");
             folder.replace(first, second);
             assertThat(Files.readAllLines(root.resolve("run/processes")).stream()
                             .map(line -> line.split(" ")[0]))
@@ -70,8 +71,8 @@ class DataFolderTest {
         }
     }
 
-    private static Child sleeping(DataFolder folder, String name) {
-        return Child.start(new Child.Order(
+    private static ChildProcess sleeping(DataFolder folder, String name) {
+        return ChildProcess.start(new ChildProcess.Order(
                 name,
                 List.of("sleep", "300"),
                 Map.of("PATH", "/usr/bin:/bin"),
@@ -122,7 +123,7 @@ class DataFolderTest {
     @Test
     void secretsStayTheSameAndAreTheOwnersAlone() throws IOException {
         try (DataFolder folder = DataFolder.open(root, said::add)) {
-            Secrets secrets = folder.secrets();
+            SecretFiles secrets = folder.secrets();
             assertThat(secrets.password("a")).matches("[0-9a-f]{48}").isEqualTo(secrets.password("a"));
             assertThat(secrets.password("b")).isNotEqualTo(secrets.password("a"));
             assertThat(Files.readAllBytes(secrets.keyEncryptionKey(0))).hasSize(32);

@@ -2,7 +2,7 @@ package com.jitrace.launcher.home;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.launcher.process.Identity;
+import com.jitrace.launcher.process.ProcessIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,10 +37,10 @@ class RunningLauncherTest {
     void onlyTheRecordedProcessIsStopped() throws Exception {
         Process launcher = new ProcessBuilder("sleep", "300").start();
         Process foreign = new ProcessBuilder("sleep", "300").start();
-        Identity other = Identity.of("launcher", foreign.pid()).orElseThrow();
+        ProcessIdentity other = ProcessIdentity.of("launcher", foreign.pid()).orElseThrow();
         record("launcher", other.pid(), other.startTick() + 1, other.boot());
         assertThat(RunningLauncher.of(root)).isEmpty();
-        Identity right = Identity.of("launcher", launcher.pid()).orElseThrow();
+        ProcessIdentity right = ProcessIdentity.of("launcher", launcher.pid()).orElseThrow();
         record("launcher", right.pid(), right.startTick(), right.boot());
         assertThat(RunningLauncher.of(root).orElseThrow().stop(Duration.ofMinutes(2)))
                 .isTrue();
@@ -51,6 +51,6 @@ class RunningLauncherTest {
 
     private void record(String name, long pid, long startTick, String boot) throws IOException {
         Files.createDirectories(root.resolve("run"));
-        Files.writeString(root.resolve("run/processes"), new Identity(name, pid, startTick, boot).line() + "\n");
+        Files.writeString(root.resolve("run/processes"), new ProcessIdentity(name, pid, startTick, boot).line() + "\n");
     }
 }

@@ -2,10 +2,10 @@ package com.jitrace.launcher.plugins;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.launcher.plugins.JarStatus.Accepted;
-import com.jitrace.launcher.plugins.JarStatus.Reason;
-import com.jitrace.launcher.plugins.JarStatus.Refused;
-import com.jitrace.launcher.settings.Settings.PluginRules;
+import com.jitrace.launcher.plugins.PluginJarStatus.Accepted;
+import com.jitrace.launcher.plugins.PluginJarStatus.Reason;
+import com.jitrace.launcher.plugins.PluginJarStatus.Refused;
+import com.jitrace.launcher.settings.LauncherSettings.PluginRules;
 import com.jitrace.sdk.PackList;
 import com.jitrace.spi.SpiVersion;
 import java.io.IOException;
@@ -57,7 +57,8 @@ class PluginFolderTest {
                         .generatePublicKey()
                         .getEncoded());
         Files.writeString(
-                folder.resolve("packs.sig"), PackList.sign(Map.of("wine-pack.jar", Examination.sha256(jar)), seed));
+                folder.resolve("packs.sig"),
+                PackList.sign(Map.of("wine-pack.jar", PluginJarInspector.sha256(jar)), seed));
         PluginReport report = PluginFolder.examine(new PluginRules(folder, false, Optional.of(key)), war);
         assertThat(report.accepted()).singleElement().matches(Accepted::signed);
     }

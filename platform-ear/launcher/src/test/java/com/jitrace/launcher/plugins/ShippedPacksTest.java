@@ -3,9 +3,9 @@ package com.jitrace.launcher.plugins;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.launcher.plugins.JarStatus.Accepted;
-import com.jitrace.launcher.plugins.JarStatus.Reason;
-import com.jitrace.launcher.plugins.JarStatus.Trust;
+import com.jitrace.launcher.plugins.PluginJarStatus.Accepted;
+import com.jitrace.launcher.plugins.PluginJarStatus.Reason;
+import com.jitrace.launcher.plugins.PluginJarStatus.Trust;
 import com.jitrace.launcher.settings.PackSelection;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,11 +59,11 @@ class ShippedPacksTest {
     @Test
     void aDamagedOneIsRefusedAlone() throws IOException {
         Files.writeString(folder.resolve("food-pack.jar"), "PK");
-        assertThat(report("all").refused()).extracting(JarStatus::id).containsExactly("food");
+        assertThat(report("all").refused()).extracting(PluginJarStatus::id).containsExactly("food");
         assertThat(report("all").accepted()).hasSize(1);
     }
 
-    private PluginReport report(String setting, JarStatus... pluginFolder) {
+    private PluginReport report(String setting, PluginJarStatus... pluginFolder) {
         return ShippedPacks.addTo(
                 new PluginReport(List.of(pluginFolder)), new PackSelection(folder, setting), said::add);
     }

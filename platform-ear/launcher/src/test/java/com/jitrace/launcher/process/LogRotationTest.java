@@ -16,14 +16,14 @@ class LogRotationTest {
         Path log = folder.resolve("child.log");
         String script = "echo first; until [ -f \"$0.1\" ] && [ ! -s \"$0\" ]; do sleep 0.05; done; echo second";
         Duration patience = Duration.ofMinutes(1);
-        Child child = Child.start(new Child.Order(
+        ChildProcess child = ChildProcess.start(new ChildProcess.Order(
                 "child",
                 List.of("/bin/sh", "-c", script, log.toString()),
                 Map.of("PATH", "/usr/bin:/bin"),
                 log,
                 patience));
         try {
-            assertThat(Deadline.await(patience, () -> child.logTail().equals("first\n")))
+            assertThat(DeadlinePoller.await(patience, () -> child.logTail().equals("first\n")))
                     .isTrue();
             LogRotation.rotate(folder, 6);
             assertThat(folder.resolve("child.log.1")).doesNotExist();

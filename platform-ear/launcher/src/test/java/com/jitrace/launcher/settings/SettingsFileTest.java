@@ -3,7 +3,7 @@ package com.jitrace.launcher.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.launcher.settings.Settings.DatabaseChoice.External;
+import com.jitrace.launcher.settings.LauncherSettings.DatabaseChoice.External;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,8 +41,9 @@ class SettingsFileTest {
 
     @Test
     void theSampleSaysTheDefaultsOfTheCode() {
-        Settings usual = Settings.from(name -> "", ProgramFiles.ARCHIVE);
-        Settings written = Settings.from(name -> SettingsFile.defaults().getOrDefault(name, ""), ProgramFiles.ARCHIVE);
+        LauncherSettings usual = LauncherSettings.from(name -> "", ProgramFiles.ARCHIVE);
+        LauncherSettings written =
+                LauncherSettings.from(name -> SettingsFile.defaults().getOrDefault(name, ""), ProgramFiles.ARCHIVE);
         assertThat(written.home()).isEqualTo(usual.home());
         assertThat(written.web()).isEqualTo(usual.web());
         assertThat(written.database()).isEqualTo(usual.database());
@@ -81,13 +82,14 @@ class SettingsFileTest {
                 JITRACE_DB_7_USER=app
                 """);
         UnaryOperator<String> lookUp = name -> written.getOrDefault(name, "");
-        assertThatThrownBy(() -> Settings.from(lookUp)).hasMessageContaining("JITRACE_DB_7_PASSWORD is missing");
+        assertThatThrownBy(() -> LauncherSettings.from(lookUp))
+                .hasMessageContaining("JITRACE_DB_7_PASSWORD is missing");
         written.put("JITRACE_DB_7_PASSWORD", "b");
-        assertThat(Settings.from(lookUp).furtherServers())
+        assertThat(LauncherSettings.from(lookUp).furtherServers())
                 .extracting(External::number)
                 .containsExactly(7);
         written.put("JITRACE_DB_8_URL", "jdbc:mysql://127.0.0.1:3307/");
-        assertThatThrownBy(() -> Settings.from(lookUp)).hasMessageContaining("name the same server");
+        assertThatThrownBy(() -> LauncherSettings.from(lookUp)).hasMessageContaining("name the same server");
         for (String name : List.of("JITRACE_DB_1_URL", "JITRACE_DB_65_URL", "JITRACE_DB_2_ULR")) {
             assertThatThrownBy(() -> read(name + "=x")).hasMessageContaining("which is no setting");
         }

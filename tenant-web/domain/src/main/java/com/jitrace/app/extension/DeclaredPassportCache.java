@@ -26,7 +26,8 @@ public class DeclaredPassportCache {
         this(installedPackRegistry, enabledPackCache, DECLARED_WITHIN);
     }
 
-    DeclaredPassportCache(InstalledPackRegistry installedPackRegistry, EnabledPackCache enabledPackCache, Duration limit) {
+    DeclaredPassportCache(
+            InstalledPackRegistry installedPackRegistry, EnabledPackCache enabledPackCache, Duration limit) {
         this.limit = limit;
         this.installedPackRegistry = installedPackRegistry;
         this.enabledPackCache = enabledPackCache;

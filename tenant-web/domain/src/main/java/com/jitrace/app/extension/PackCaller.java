@@ -55,7 +55,8 @@ public class PackCaller {
         if (!single.isEmpty() || pack.isOwn()) {
             return single;
         }
-        return installedPackRegistry.call(pack, "checkTogether", limit, code -> {
+        return installedPackRegistry
+                .call(pack, "checkTogether", limit, code -> {
                     List<Problem> problems = PackRunner.atMost(
                             PackDescription.DECLARATIONS_MAX,
                             code.checkTogether(
@@ -158,7 +159,8 @@ public class PackCaller {
     }
 
     /** The rows for the item's newest step; empty when the pack fails. */
-    public Optional<List<List<String>>> reportRows(PackItemView item, Report report, Report.Goods goods, Locale language) {
+    public Optional<List<List<String>>> reportRows(
+            PackItemView item, Report report, Report.Goods goods, Locale language) {
         return call(
                 item,
                 "reportRows",

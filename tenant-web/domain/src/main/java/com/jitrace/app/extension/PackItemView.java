@@ -24,7 +24,8 @@ public record PackItemView(
 
     /** For a step; the item's files stay. */
     public PackItemView askedAt(Circumstances.Checkpoint checkpoint, Set<String> markets) {
-        return new PackItemView(enabled, context, new Circumstances(checkpoint, markets, circumstances.files()), phrases);
+        return new PackItemView(
+                enabled, context, new Circumstances(checkpoint, markets, circumstances.files()), phrases);
     }
 
     /** With the brand's translations of its product's and lot's values. Packs take lists apart, so their entries are looked up too. */

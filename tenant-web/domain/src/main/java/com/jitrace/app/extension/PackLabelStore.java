@@ -26,7 +26,8 @@ public class PackLabelStore implements BackgroundWorker {
     private @Nullable Map<String, String> labels;
 
     @Inject
-    PackLabelStore(InstalledPackRegistry installedPackRegistry, Databases databases, PackLabelRepository packLabelRepository) {
+    PackLabelStore(
+            InstalledPackRegistry installedPackRegistry, Databases databases, PackLabelRepository packLabelRepository) {
         this.installedPackRegistry = installedPackRegistry;
         this.databases = databases;
         this.packLabelRepository = packLabelRepository;
@@ -69,7 +70,9 @@ public class PackLabelStore implements BackgroundWorker {
      * @param step {@code pack.step}
      */
     public String ofStep(BrandPacks packs, String step, Language language) {
-        return Stream.concat(installedPackRegistry.all().stream(), Stream.of(packs.own().description()))
+        return Stream.concat(
+                        installedPackRegistry.all().stream(),
+                        Stream.of(packs.own().description()))
                 .flatMap(pack -> pack
                         .businessStep(step)
                         .map(known -> pack.texts(language.locale()).say(Phrase.key(known.labelKey())))

@@ -13,8 +13,8 @@ import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.document.CommitmentFactory;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Governed;
-import com.jitrace.chain.entry.Licence;
+import com.jitrace.chain.entry.GovernanceStatement;
+import com.jitrace.chain.entry.LicenceStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Arrays;
@@ -83,7 +83,7 @@ public class AdmissionService {
         return Optional.of(proposalService.propose(
                 GovernanceProposal.Kind.OPERATOR,
                 name,
-                List.of(new com.jitrace.chain.entry.Party(
+                List.of(new com.jitrace.chain.entry.NewPartyStatement(
                         List.of(),
                         party,
                         "operator",
@@ -110,8 +110,9 @@ public class AdmissionService {
         List<String> prefixes = brand.prefixes().isBlank()
                 ? List.of()
                 : Arrays.stream(brand.prefixes().split(" ")).sorted().toList();
-        List<Governed> statements = List.of(
-                com.jitrace.chain.entry.Party.brand(party, brand.name(), prefixes, key.keyId(), base64(key)),
+        List<GovernanceStatement> statements = List.of(
+                com.jitrace.chain.entry.NewPartyStatement.brand(
+                        party, brand.name(), prefixes, key.keyId(), base64(key)),
                 licence(party, grant));
         CanonicalJson content = CanonicalJson.EMPTY
                 .with("organisation", id.value())
@@ -165,7 +166,7 @@ public class AdmissionService {
         return Optional.of(proposalService.propose(
                 GovernanceProposal.Kind.PARTNER,
                 organisation.name() + " → " + tenant.name(),
-                List.of(com.jitrace.chain.entry.Party.partner(party, nameCommit, key.keyId(), base64(key))),
+                List.of(com.jitrace.chain.entry.NewPartyStatement.partner(party, nameCommit, key.keyId(), base64(key))),
                 CanonicalJson.EMPTY
                         .with("brand", brand.value())
                         .with("partner", partner.value())
@@ -184,8 +185,8 @@ public class AdmissionService {
         return unitOfWork.inDatabaseOf(organisation, () -> keyring.partyKey(organisation, party, tenant));
     }
 
-    private Licence licence(String brandParty, Grant grant) {
-        return new Licence(List.of(), unitOfWork.newId(), brandParty, grant.codes(), grant.until());
+    private LicenceStatement licence(String brandParty, Grant grant) {
+        return new LicenceStatement(List.of(), unitOfWork.newId(), brandParty, grant.codes(), grant.until());
     }
 
     private static String base64(PartyKey key) {

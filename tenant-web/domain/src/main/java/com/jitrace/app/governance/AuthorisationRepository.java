@@ -5,8 +5,8 @@ import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.Authorise;
-import com.jitrace.chain.entry.Revoke;
+import com.jitrace.chain.entry.AuthoriseStatement;
+import com.jitrace.chain.entry.RevokeStatement;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -34,11 +34,11 @@ class AuthorisationRepository {
         return readModelQueries.authorisationsForOwnGoods();
     }
 
-    long add(SignedInUser admin, String brandParty, Authorise authorisation) {
+    long add(SignedInUser admin, String brandParty, AuthoriseStatement authorisation) {
         return outbox.add(admin.organisation(), brandParty, "authorise", admin, List.of(authorisation));
     }
 
-    long add(SignedInUser admin, String brandParty, Revoke revocation) {
+    long add(SignedInUser admin, String brandParty, RevokeStatement revocation) {
         return outbox.add(admin.organisation(), brandParty, "revoke", admin, List.of(revocation));
     }
 

@@ -28,8 +28,8 @@ public class BrandAdminInvitationService {
     public Optional<String> inviteAgain(String id) {
         SignedInUser who = unitOfWork.user();
         return unitOfWork
-                .inControlDatabase(
-                        () -> proposalRepository.find(id).filter(found -> found.state() == GovernanceProposal.State.SENT))
+                .inControlDatabase(() ->
+                        proposalRepository.find(id).filter(found -> found.state() == GovernanceProposal.State.SENT))
                 .flatMap(found -> execution.invite(found, who));
     }
 }

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.key.KeyRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.chain.entry.Evidence;
+import com.jitrace.chain.entry.EquivocationStatement;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.NetworkState;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -63,10 +63,10 @@ public class EquivocationReportService {
                                 List.of(statement(lie)))));
     }
 
-    private static Evidence statement(NetworkState.Evidence lie) {
-        return new Evidence(
+    private static EquivocationStatement statement(NetworkState.Evidence lie) {
+        return new EquivocationStatement(
                 lie.vkey(),
-                new Evidence.Exhibit(lie.first(), Optional.empty()),
-                new Evidence.Exhibit(lie.second(), Optional.empty()));
+                new EquivocationStatement.Exhibit(lie.first(), Optional.empty()),
+                new EquivocationStatement.Exhibit(lie.second(), Optional.empty()));
     }
 }

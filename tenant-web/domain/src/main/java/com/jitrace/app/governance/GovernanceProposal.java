@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.outbox.StatementCodec;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Governed;
+import com.jitrace.chain.entry.GovernanceStatement;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
@@ -59,7 +59,8 @@ public class GovernanceProposal {
     @SuppressWarnings("NullAway.Init")
     protected GovernanceProposal() {}
 
-    GovernanceProposal(String id, Kind kind, String about, List<Governed> statements, CanonicalJson content) {
+    GovernanceProposal(
+            String id, Kind kind, String about, List<GovernanceStatement> statements, CanonicalJson content) {
         this.id = id;
         this.kind = kind;
         this.about = about;
@@ -92,9 +93,9 @@ public class GovernanceProposal {
     }
 
     /** Statements without signatures. */
-    List<Governed> statements() {
+    List<GovernanceStatement> statements() {
         return StatementCodec.read(statements).stream()
-                .map(Governed.class::cast)
+                .map(GovernanceStatement.class::cast)
                 .toList();
     }
 

@@ -1,8 +1,8 @@
 package com.jitrace.app.governance;
 
-import com.jitrace.chain.entry.Approval;
-import com.jitrace.chain.entry.Governed;
-import com.jitrace.chain.signing.Operators;
+import com.jitrace.chain.entry.GovernanceStatement;
+import com.jitrace.chain.entry.OperatorApproval;
+import com.jitrace.chain.signing.OperatorSet;
 import com.jitrace.chain.signing.SecretKey;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,7 @@ public final class OperatorKeys {
     }
 
     /** The statements signed with the key of this account, in their order. */
-    List<Approval> sign(String login, List<Governed> statements) {
+    List<OperatorApproval> sign(String login, List<GovernanceStatement> statements) {
         String operator =
                 operatorOf(login).orElseThrow(() -> new IllegalArgumentException("no key is kept for " + login));
         Kept kept = keys.get(operator);
@@ -57,7 +57,7 @@ public final class OperatorKeys {
             throw new IllegalStateException("the key of " + operator + " is gone");
         }
         return statements.stream()
-                .map(bare -> Operators.sign(bare.withApprovals(List.of()), chainId, operator, kept.key())
+                .map(bare -> OperatorSet.sign(bare.withApprovals(List.of()), chainId, operator, kept.key())
                         .approvals()
                         .get(0))
                 .toList();

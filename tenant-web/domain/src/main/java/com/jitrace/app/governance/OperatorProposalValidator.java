@@ -19,7 +19,8 @@ class OperatorProposalValidator {
     /** Whether it is on its way to the chain, or waits for signatures. */
     boolean stands(OrganisationId home) {
         return proposalRepository.hasOperatorProposal(
-                home, List.of(GovernanceProposal.State.OPEN, GovernanceProposal.State.READY, GovernanceProposal.State.SENT));
+                home,
+                List.of(GovernanceProposal.State.OPEN, GovernanceProposal.State.READY, GovernanceProposal.State.SENT));
     }
 
     /** Whether this proposal can be sent: it must follow that of the operators' party, because an outbox keeps its order. */

@@ -48,7 +48,9 @@ class ProposalCloser {
             rows.forEach(row -> row.expireAt(unitOfWork.now()));
             return rows;
         });
-        found.stream().filter(row -> row.state() == GovernanceProposal.State.EXPIRED).forEach(execution::undone);
+        found.stream()
+                .filter(row -> row.state() == GovernanceProposal.State.EXPIRED)
+                .forEach(execution::undone);
         return found;
     }
 

@@ -62,7 +62,8 @@ class ProposalRepository {
     }
 
     List<GovernanceProposal> newest(int rowsMax) {
-        return session.createQuery("from GovernanceProposal p order by p.createdAt desc, p.id", GovernanceProposal.class)
+        return session.createQuery(
+                        "from GovernanceProposal p order by p.createdAt desc, p.id", GovernanceProposal.class)
                 .setMaxResults(rowsMax)
                 .list();
     }
@@ -73,7 +74,11 @@ class ProposalRepository {
                         GovernanceProposal.class)
                 .setParameter("kind", GovernanceProposal.Kind.BRAND)
                 .setParameterList(
-                        "unsigned", List.of(GovernanceProposal.State.OPEN, GovernanceProposal.State.DECLINED, GovernanceProposal.State.EXPIRED))
+                        "unsigned",
+                        List.of(
+                                GovernanceProposal.State.OPEN,
+                                GovernanceProposal.State.DECLINED,
+                                GovernanceProposal.State.EXPIRED))
                 .setParameter("before", expiredBefore)
                 .list();
     }

@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Governed;
+import com.jitrace.chain.entry.GovernanceStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -85,13 +85,14 @@ public class ProposalService {
     }
 
     /** Creates a proposal. It is signed at once if this server keeps the key of the signed-in operator. */
-    Stands propose(GovernanceProposal.Kind kind, String about, List<Governed> statements, CanonicalJson content) {
+    Stands propose(
+            GovernanceProposal.Kind kind, String about, List<GovernanceStatement> statements, CanonicalJson content) {
         SignedInUser operator = unitOfWork.user();
         String id = unitOfWork.newId();
         long now = unitOfWork.now();
         unitOfWork.inControlDatabase(() -> {
-            proposalRepository.insert(
-                    new GovernanceProposal(id, kind, about, statements, content).by(operator, now, now + OPEN_FOR.toMillis()));
+            proposalRepository.insert(new GovernanceProposal(id, kind, about, statements, content)
+                    .by(operator, now, now + OPEN_FOR.toMillis()));
             applicationRepository.ofProposal(content).ifPresent(answered -> answered.proposedAs(id));
             return true;
         });
@@ -158,7 +159,9 @@ public class ProposalService {
     /** Every proposal, newest first. It also sends proposals that a crashed server left ready, and marks old ones as expired. */
     public List<View> all() {
         List<GovernanceProposal> found = proposalCloser.expireAmongNewest(ROWS_MAX);
-        found.stream().filter(row -> row.state() == GovernanceProposal.State.READY).forEach(row -> proposalSender.send(row.id()));
+        found.stream()
+                .filter(row -> row.state() == GovernanceProposal.State.READY)
+                .forEach(row -> proposalSender.send(row.id()));
         return unitOfWork.inControlDatabase(() -> found.stream()
                 .map(row -> reader.view(proposalRepository.find(row.id()).orElseThrow()))
                 .toList());

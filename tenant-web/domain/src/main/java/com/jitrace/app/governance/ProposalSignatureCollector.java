@@ -5,8 +5,8 @@ import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.chain.entry.Approval;
-import com.jitrace.chain.entry.Governed;
+import com.jitrace.chain.entry.GovernanceStatement;
+import com.jitrace.chain.entry.OperatorApproval;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -51,13 +51,15 @@ class ProposalSignatureCollector {
         if (!isInstallation()) {
             throw new AccessDeniedException("a person signs with one key");
         }
-        List<Governed> statements = unitOfWork.inControlDatabase(
+        List<GovernanceStatement> statements = unitOfWork.inControlDatabase(
                 () -> proposalRepository.find(id).orElseThrow().statements());
         for (String login : keys.logins()) {
             add(
                     id,
                     keys.operatorOf(login).orElseThrow(),
-                    keys.sign(login, statements).stream().map(Approval::sig).toList(),
+                    keys.sign(login, statements).stream()
+                            .map(OperatorApproval::sig)
+                            .toList(),
                     false);
         }
     }
@@ -67,13 +69,14 @@ class ProposalSignatureCollector {
         if (operator.isEmpty()) {
             return Optional.of("proposals.no-key");
         }
-        Optional<List<Governed>> statements =
+        Optional<List<GovernanceStatement>> statements =
                 unitOfWork.inControlDatabase(() -> proposalRepository.find(id).map(GovernanceProposal::statements));
         if (statements.isEmpty()) {
             return Optional.of("proposals.unknown");
         }
-        List<String> signatures =
-                keys.sign(login(), statements.get()).stream().map(Approval::sig).toList();
+        List<String> signatures = keys.sign(login(), statements.get()).stream()
+                .map(OperatorApproval::sig)
+                .toList();
         return add(id, operator.get(), signatures, false);
     }
 

@@ -1,8 +1,8 @@
 package com.jitrace.app.governance;
 
-import com.jitrace.chain.entry.Approval;
-import com.jitrace.chain.entry.Governed;
-import com.jitrace.chain.signing.Operators;
+import com.jitrace.chain.entry.GovernanceStatement;
+import com.jitrace.chain.entry.OperatorApproval;
+import com.jitrace.chain.signing.OperatorSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,10 @@ import java.util.TreeMap;
  * @param signatures by operator, one for each statement in their order
  */
 record SignedProposalStatements(
-        Operators operators, String chainId, List<Governed> statements, Map<String, List<String>> signatures) {
+        OperatorSet operators,
+        String chainId,
+        List<GovernanceStatement> statements,
+        Map<String, List<String>> signatures) {
     SignedProposalStatements {
         statements = List.copyOf(statements);
         signatures = new TreeMap<>(signatures);
@@ -30,7 +33,7 @@ record SignedProposalStatements(
         }
         for (int i = 0; i < offered.size(); i++) {
             if (!isSignature(offered.get(i))
-                    || !operators.signed(statements.get(i), chainId, new Approval(operator, offered.get(i)))) {
+                    || !operators.signed(statements.get(i), chainId, new OperatorApproval(operator, offered.get(i)))) {
                 return false;
             }
         }
@@ -56,12 +59,13 @@ record SignedProposalStatements(
     }
 
     /** The statements including all signatures, for the chain. */
-    List<Governed> signed() {
-        List<Governed> signed = new ArrayList<>();
+    List<GovernanceStatement> signed() {
+        List<GovernanceStatement> signed = new ArrayList<>();
         for (int i = 0; i < statements.size(); i++) {
-            List<Approval> approvals = new ArrayList<>();
+            List<OperatorApproval> approvals = new ArrayList<>();
             for (Map.Entry<String, List<String>> entry : signatures.entrySet()) {
-                approvals.add(new Approval(entry.getKey(), entry.getValue().get(i)));
+                approvals.add(
+                        new OperatorApproval(entry.getKey(), entry.getValue().get(i)));
             }
             signed.add(statements.get(i).withApprovals(approvals));
         }

@@ -3,9 +3,9 @@ package com.jitrace.app.governance;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.ValidatorChange;
+import com.jitrace.chain.entry.ValidatorChangeStatement;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.NetworkState;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -41,7 +41,7 @@ public class ValidatorChangeService {
 
     /** @param written the key that {@code chain.jar join} prints */
     public ProposalService.Outcome add(String written) {
-        Optional<Vkey> key = Vkey.parse(written.strip());
+        Optional<VerificationKey> key = VerificationKey.parse(written.strip());
         if (key.isEmpty()) {
             return new ProposalService.NotTaken("network.no-key");
         }
@@ -87,7 +87,8 @@ public class ValidatorChangeService {
 
     /** Whether this proposal takes a validator out. */
     public static boolean removes(ProposalService.View proposal) {
-        return proposal.kind() == GovernanceProposal.Kind.VALIDATOR && proposal.about().startsWith(REMOVAL);
+        return proposal.kind() == GovernanceProposal.Kind.VALIDATOR
+                && proposal.about().startsWith(REMOVAL);
     }
 
     /** @param heard the validators that will be heard after the change, as far as this node knows */
@@ -104,12 +105,13 @@ public class ValidatorChangeService {
         return proposalService.propose(
                 GovernanceProposal.Kind.VALIDATOR,
                 about,
-                List.of(new ValidatorChange(List.of(), add, remove, network.validatorChanges() + 1)),
+                List.of(new ValidatorChangeStatement(List.of(), add, remove, network.validatorChanges() + 1)),
                 CanonicalJson.EMPTY);
     }
 
     private static boolean isOpenChange(ProposalService.View proposal) {
-        return proposal.kind() == GovernanceProposal.Kind.VALIDATOR && proposal.state() == GovernanceProposal.State.OPEN;
+        return proposal.kind() == GovernanceProposal.Kind.VALIDATOR
+                && proposal.state() == GovernanceProposal.State.OPEN;
     }
 
     private static int heard(NetworkState network) {

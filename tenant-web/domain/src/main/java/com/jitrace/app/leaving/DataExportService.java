@@ -17,7 +17,6 @@ import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.readmodel.IssuedCodeQueries;
-import com.jitrace.chain.block.Executed;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

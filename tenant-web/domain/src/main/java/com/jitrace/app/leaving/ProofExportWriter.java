@@ -4,9 +4,9 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemHistoryQueries;
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.gateway.BatchOutcome;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.EntryProof;
-import com.jitrace.chain.gateway.Outcome;
 import com.jitrace.chain.merkle.Hash;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +32,7 @@ record ProofExportWriter(
                 !page.isEmpty();
                 page = signed(page.getLast().row())) {
             for (DataExportQueries.Batch batch : page) {
-                if (!(chain.outcome(batch.id()) instanceof Outcome.Final place)) {
+                if (!(chain.outcome(batch.id()) instanceof BatchOutcome.Final place)) {
                     throw new IllegalStateException("this node's chain lacks the final batch " + batch.id());
                 }
                 // the batch's own leaf has the signature

@@ -15,7 +15,7 @@ import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.proof.SiteCheck;
+import com.jitrace.chain.proof.ExportedSiteVerifier;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
@@ -109,7 +109,7 @@ class StaticSiteWriter {
     }
 
     private static void writeRecord(ExportZip zip, String name, JsonObject record) throws IOException {
-        zip.file("site" + SiteCheck.path(name));
+        zip.file("site" + ExportedSiteVerifier.path(name));
         zip.line(record);
     }
 

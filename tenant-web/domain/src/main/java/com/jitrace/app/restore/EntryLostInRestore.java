@@ -2,9 +2,9 @@ package com.jitrace.app.restore;
 
 import com.jitrace.app.consumer.availability.RestoreDataGap;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Issue;
-import com.jitrace.chain.entry.Lift;
-import com.jitrace.chain.entry.Recall;
+import com.jitrace.chain.entry.IssueCodesStatement;
+import com.jitrace.chain.entry.LiftRecallStatement;
+import com.jitrace.chain.entry.RecallStatement;
 import com.jitrace.chain.entry.Statement;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -30,9 +30,10 @@ record EntryLostInRestore(long time, String author, String type, long count, Opt
                 json.get("body").map(body -> Statement.parse(type, (CanonicalJson) body)));
     }
 
-    boolean lifts(Recall recall) {
+    boolean lifts(RecallStatement recall) {
         return statement
-                .filter(one -> one instanceof Lift lift && lift.scope().equals(recall.scope()))
+                .filter(one ->
+                        one instanceof LiftRecallStatement lift && lift.scope().equals(recall.scope()))
                 .isPresent();
     }
 
@@ -40,8 +41,8 @@ record EntryLostInRestore(long time, String author, String type, long count, Opt
     boolean lacksDataIn(RestoreDataGap gap) {
         return NEED_DATABASE.contains(type)
                 || statement
-                        .filter(one ->
-                                one instanceof Issue issue && gap.incomplete().contains(issue.batch()))
+                        .filter(one -> one instanceof IssueCodesStatement issue
+                                && gap.incomplete().contains(issue.batch()))
                         .isPresent();
     }
 }

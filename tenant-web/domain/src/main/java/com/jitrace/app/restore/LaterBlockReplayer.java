@@ -12,9 +12,9 @@ import com.jitrace.app.sync.outbox.CertifiedDecisionQueries;
 import com.jitrace.app.sync.outbox.CertifiedDecisionQueries.Certified;
 import com.jitrace.app.sync.outbox.CertifiedDecisionQueries.OpenDecision;
 import com.jitrace.app.sync.projection.Projector;
-import com.jitrace.chain.entry.Issue;
-import com.jitrace.chain.entry.Lot;
-import com.jitrace.chain.entry.Product;
+import com.jitrace.chain.entry.IssueCodesStatement;
+import com.jitrace.chain.entry.LotStatement;
+import com.jitrace.chain.entry.ProductStatement;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.gateway.ChainGateway;
@@ -112,9 +112,9 @@ class LaterBlockReplayer {
                     party, id -> organisationDirectory.partyById(id).map(Party::organisation));
             author.ifPresent(organisation -> finishDecisions(organisation, certified));
             for (Statement statement : certified.batch().statements()) {
-                if (statement instanceof Product product && incomplete.add(product.product())) {
+                if (statement instanceof ProductStatement product && incomplete.add(product.product())) {
                     author.ifPresent(brand -> catalogueRestorer.recover(brand, party, product.product()));
-                } else if (statement instanceof Issue issue
+                } else if (statement instanceof IssueCodesStatement issue
                         && !(author.isPresent() && codeIssueJob.recover(author.get(), certified, issue))) {
                     incomplete.add(issue.batch());
                 }
@@ -125,9 +125,10 @@ class LaterBlockReplayer {
         /** On the chain an adoption is a lot by itself, and then an issue. An ordinary lot and order may look the same. */
         private void noteAdoptions(OrganisationId brand, List<Statement> statements) {
             for (Statement statement : statements) {
-                if (statement instanceof Lot lot && statements.size() == 1) {
+                if (statement instanceof LotStatement lot && statements.size() == 1) {
                     productsWithAnchor.add(lot.product());
-                } else if (statement instanceof Issue issue && productsWithAnchor.remove(issue.product())) {
+                } else if (statement instanceof IssueCodesStatement issue
+                        && productsWithAnchor.remove(issue.product())) {
                     catalogueRestorer.gtinOf(brand, issue.product()).ifPresent(incomplete::add);
                 }
             }

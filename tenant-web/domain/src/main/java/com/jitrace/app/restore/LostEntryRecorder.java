@@ -6,14 +6,14 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.recall.LostRecallRestorer;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.AuthorisationQueries;
-import com.jitrace.chain.entry.Cancel;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Issue;
-import com.jitrace.chain.entry.OwnersWord;
-import com.jitrace.chain.entry.Recall;
-import com.jitrace.chain.entry.Recalling;
-import com.jitrace.chain.entry.Revoke;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.CancelStatement;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.IssueCodesStatement;
+import com.jitrace.chain.entry.OwnerSignedStatement;
+import com.jitrace.chain.entry.RecallOrLiftStatement;
+import com.jitrace.chain.entry.RecallScope;
+import com.jitrace.chain.entry.RecallStatement;
+import com.jitrace.chain.entry.RevokeStatement;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -68,7 +68,7 @@ class LostEntryRecorder {
                             .map(lost -> subject(lost))
                             .orElseGet(() -> partnershipRepository.partnerName(entry.author())),
                     entry.statement()
-                            .map(lost -> lost instanceof Revoke revoke ? revoke.auth() : "")
+                            .map(lost -> lost instanceof RevokeStatement revoke ? revoke.auth() : "")
                             .orElse(""),
                     submission,
                     restore.adopted().isPresent() && !entry.lacksDataIn(gap)));
@@ -77,24 +77,25 @@ class LostEntryRecorder {
     }
 
     private Optional<Statement> toRepeat(Statement lost, List<EntryLostInRestore> later) {
-        if (lost instanceof Recall recall && later.stream().noneMatch(entry -> entry.lifts(recall))) {
+        if (lost instanceof RecallStatement recall && later.stream().noneMatch(entry -> entry.lifts(recall))) {
             return Optional.of(lostRecallRestorer.withText(recall));
         }
-        return Optional.of(lost).filter(Revoke.class::isInstance);
+        return Optional.of(lost).filter(RevokeStatement.class::isInstance);
     }
 
     private String subject(Statement lost) {
         return switch (lost) {
-            case Recalling recalling -> lostRecallRestorer.subject(recalling.scope());
-            case Revoke revoke ->
+            case RecallOrLiftStatement recalling -> lostRecallRestorer.subject(recalling.scope());
+            case RevokeStatement revoke ->
                 authorisationQueries
                         .holderOf(revoke.auth())
                         .map(partnershipRepository::partnerName)
                         .orElse("");
-            case Issue issue ->
-                issue.batch() + " · " + lostRecallRestorer.subject(new Scope.OfProduct(issue.product()));
-            case Cancel cancel -> lostRecallRestorer.subject(new Scope.OfItems(((Goods.Loose) cancel.goods()).items()));
-            case OwnersWord word -> word.item().toString();
+            case IssueCodesStatement issue ->
+                issue.batch() + " · " + lostRecallRestorer.subject(new RecallScope.OfProduct(issue.product()));
+            case CancelStatement cancel ->
+                lostRecallRestorer.subject(new RecallScope.OfItems(((EventGoods.Loose) cancel.goods()).items()));
+            case OwnerSignedStatement word -> word.item().toString();
             default -> "";
         };
     }

@@ -32,7 +32,8 @@ class RestoreRecorder {
     }
 
     /** False if an interrupted start or another web node has written it. */
-    boolean record(OrganisationId organisation, PendingRestore restore, Map<String, String> owners, RestoreDataGap gap) {
+    boolean record(
+            OrganisationId organisation, PendingRestore restore, Map<String, String> owners, RestoreDataGap gap) {
         if (restoreRepository.lockReview(restore.restoredAt())) {
             return false;
         }

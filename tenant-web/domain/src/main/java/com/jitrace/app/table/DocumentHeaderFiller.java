@@ -46,13 +46,17 @@ final class DocumentHeaderFiller {
     /** Empty unless each number stands once, and one more column has values in just the rows that have a number. */
     private static List<Integer> headColumns(ImportTable table, int number) {
         Map<Boolean, List<List<String>>> rows = table.rows().stream()
-                .collect(
-                        Collectors.partitioningBy(row -> ImportTable.cell(row, number).isEmpty()));
+                .collect(Collectors.partitioningBy(
+                        row -> ImportTable.cell(row, number).isEmpty()));
         List<List<String>> heads = rows.getOrDefault(false, List.of());
         List<List<String>> others = rows.getOrDefault(true, List.of());
         if (others.isEmpty()
                 || ImportTable.cell(table.rows().getFirst(), number).isEmpty()
-                || heads.stream().map(row -> ImportTable.cell(row, number)).distinct().count() < heads.size()) {
+                || heads.stream()
+                                .map(row -> ImportTable.cell(row, number))
+                                .distinct()
+                                .count()
+                        < heads.size()) {
             return List.of();
         }
         List<Integer> columns = IntStream.range(0, table.header().size())
@@ -66,7 +70,9 @@ final class DocumentHeaderFiller {
     }
 
     private static long values(List<List<String>> rows, int column) {
-        return rows.stream().filter(row -> !ImportTable.cell(row, column).isEmpty()).count();
+        return rows.stream()
+                .filter(row -> !ImportTable.cell(row, column).isEmpty())
+                .count();
     }
 
     private static List<List<String>> filled(ImportTable table, int number, List<Integer> columns) {

@@ -23,7 +23,8 @@ import org.apache.commons.csv.CSVRecord;
  * @param lines for each row, the number that a spreadsheet program shows beside it
  * @param notes what the reader decided or left out, for the person who brought the file
  */
-public record ImportTable(List<String> header, List<List<String>> rows, List<Integer> lines, List<LocalisableMessage> notes) {
+public record ImportTable(
+        List<String> header, List<List<String>> rows, List<Integer> lines, List<LocalisableMessage> notes) {
     /** Stands for a formula that no program has computed. */
     public static final String NOT_COMPUTED = "#FORMULA?";
 

@@ -175,7 +175,9 @@ public final class MappedTable {
                 .findFirst()
                 .ifPresent(row -> faults.add(FieldFault.of(
                         "",
-                        row.text(field.id()).equals(ImportTable.NOT_COMPUTED) ? "table.not-computed" : "table.error-cell",
+                        row.text(field.id()).equals(ImportTable.NOT_COMPUTED)
+                                ? "table.not-computed"
+                                : "table.error-cell",
                         row.line(),
                         header(field.id()),
                         row.text(field.id()))));

@@ -39,7 +39,11 @@ public final class MeasurementUnitsRow {
         }
         int size = table.rows().size();
         return hasUnit
-                ? new ImportTable(header, table.rows().subList(1, size), table.lines().subList(1, size), table.notes())
+                ? new ImportTable(
+                                header,
+                                table.rows().subList(1, size),
+                                table.lines().subList(1, size),
+                                table.notes())
                         .with(LocalisableMessage.of("table.units-row", table.line(1)))
                 : table;
     }

@@ -149,12 +149,15 @@ class FaultyPacksTest {
             return provokeByTemplate(limit, fault);
         }
         boolean atStart = call == null && !method.equals("passport");
-        InstalledPackRegistry installedPackRegistry = new InstalledPackRegistry(List.of(pack(method, fault)), runner, atStart ? limit : LONG);
+        InstalledPackRegistry installedPackRegistry =
+                new InstalledPackRegistry(List.of(pack(method, fault)), runner, atStart ? limit : LONG);
         if (atStart) {
             assertThat(installedPackRegistry.all()).isEmpty();
         } else if (call == null) {
             assertThat(new DeclaredPassportCache(
-                                    installedPackRegistry, TestApplication.running().the(EnabledPackCache.class), limit)
+                                    installedPackRegistry,
+                                    TestApplication.running().the(EnabledPackCache.class),
+                                    limit)
                             .ofPack("tea"))
                     .isEmpty();
         } else {
@@ -165,7 +168,8 @@ class FaultyPacksTest {
     }
 
     private PackRunner.PackFault provokeByTemplate(Duration limit, Supplier<?> fault) {
-        InstalledPackRegistry installedPackRegistry = new InstalledPackRegistry(List.of(pack("template", fault)), runner, LONG);
+        InstalledPackRegistry installedPackRegistry =
+                new InstalledPackRegistry(List.of(pack("template", fault)), runner, LONG);
         assertThat(installedPackRegistry.template("tea", limit)).isEmpty();
         assertThat(runner.faults()).hasSize(1);
         return runner.faults().getFirst();

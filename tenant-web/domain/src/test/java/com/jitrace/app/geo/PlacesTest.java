@@ -3,7 +3,7 @@ package com.jitrace.app.geo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.text.Language;
-import com.jitrace.chain.entry.Place;
+import com.jitrace.chain.entry.EventPlace;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -73,7 +73,7 @@ class PlacesTest {
                     .toList();
             assertThat(all).hasSizeGreaterThan(5_000);
             assertThat(all).allSatisfy(choice -> {
-                assertThat(Place.of(choice.code()).region()).isEqualTo(choice.code());
+                assertThat(EventPlace.of(choice.code()).region()).isEqualTo(choice.code());
                 assertThat(choice.name()).isNotBlank();
             });
         }

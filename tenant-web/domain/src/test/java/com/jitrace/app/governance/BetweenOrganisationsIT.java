@@ -20,8 +20,8 @@ import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
-import com.jitrace.chain.entry.Act;
-import com.jitrace.chain.entry.Stock;
+import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.CountedPartsStatement;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -78,7 +78,11 @@ class BetweenOrganisationsIT {
                 .authorise(
                         WINE.shop().party(WINE.brand()),
                         new AuthorisationService.Scope(
-                                Set.of(Act.PACK), Set.of(WINE.product()), Set.of("*"), now, now + 3_600_000)));
+                                Set.of(AuthorisedAct.PACK),
+                                Set.of(WINE.product()),
+                                Set.of("*"),
+                                now,
+                                now + 3_600_000)));
         APPLICATION.settle();
         APPLICATION.clock().move(Duration.ofMinutes(1));
         WINE.asShop(() -> movementService.record(new PackGoodsCommand(
@@ -107,7 +111,8 @@ class BetweenOrganisationsIT {
 
     @Test
     void countedPiecesAreNotHandedToAStranger() {
-        AssemblyRecorder.Flow over = new AssemblyRecorder.Flow(Stock.Flow.OVER, 1, Optional.of(RIVAL.party(RIVAL)));
+        AssemblyRecorder.Flow over =
+                new AssemblyRecorder.Flow(CountedPartsStatement.Flow.OVER, 1, Optional.of(RIVAL.party(RIVAL)));
         assertThat(WINE.asBrand(() ->
                         APPLICATION.the(AssemblyService.class).count(WINE.product(), "L-1", over, Optional.empty())))
                 .isEqualTo(REFUSED);

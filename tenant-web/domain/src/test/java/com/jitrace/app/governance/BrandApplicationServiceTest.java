@@ -191,8 +191,8 @@ class BrandApplicationServiceTest {
                 .control(Sql.of("SELECT id FROM proposal WHERE ?", ofBrand)::texts)
                 .getFirst();
         TestSweeps.control();
-        CanonicalJson content =
-                databases.control(session -> session.find(GovernanceProposal.class, id).content());
+        CanonicalJson content = databases.control(
+                session -> session.find(GovernanceProposal.class, id).content());
         assertThat(content.fields()).containsKeys("domain", "name").doesNotContainKeys("contact", "login");
     }
 

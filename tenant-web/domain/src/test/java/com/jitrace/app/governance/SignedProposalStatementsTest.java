@@ -3,10 +3,10 @@ package com.jitrace.app.governance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import com.jitrace.chain.entry.Approval;
-import com.jitrace.chain.entry.Governed;
-import com.jitrace.chain.entry.Licence;
-import com.jitrace.chain.signing.Operators;
+import com.jitrace.chain.entry.GovernanceStatement;
+import com.jitrace.chain.entry.LicenceStatement;
+import com.jitrace.chain.entry.OperatorApproval;
+import com.jitrace.chain.signing.OperatorSet;
 import com.jitrace.chain.signing.PublicKey;
 import com.jitrace.chain.signing.SecretKey;
 import java.util.List;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class SignedProposalStatementsTest {
     private static final String CHAIN = "c".repeat(64);
 
-    private final List<Governed> statements = List.of(licence(500), licence(7));
+    private final List<GovernanceStatement> statements = List.of(licence(500), licence(7));
 
     @Test
     void kOfMOperatorsAreEnoughAndTheChainsRuleAgrees() {
@@ -65,8 +65,9 @@ class SignedProposalStatementsTest {
         assertThat(keys.operatorOf("anne")).contains("op1");
         assertThat(keys.operatorOf("bert")).isEmpty();
         assertThatIllegalArgumentException().isThrownBy(() -> keys.sign("bert", statements));
-        List<String> signed =
-                keys.sign("anne", statements).stream().map(Approval::sig).toList();
+        List<String> signed = keys.sign("anne", statements).stream()
+                .map(OperatorApproval::sig)
+                .toList();
         assertThat(ballot(1, 2).fits("op1", signed)).isTrue();
         assertThat(keys.toString() + new OperatorKeys.Kept(key(1), "anne")).doesNotContain("SecretKey");
     }
@@ -75,17 +76,17 @@ class SignedProposalStatementsTest {
         return new SignedProposalStatements(operators(threshold, operators), CHAIN, statements, Map.of());
     }
 
-    private static Operators operators(int threshold, int count) {
+    private static OperatorSet operators(int threshold, int count) {
         Map<String, PublicKey> keys = new TreeMap<>();
         for (int i = 1; i <= count; i++) {
             keys.put("op" + i, key(i).publicKey());
         }
-        return new Operators(keys, threshold);
+        return new OperatorSet(keys, threshold);
     }
 
-    private static List<String> signatures(int operator, List<Governed> over) {
+    private static List<String> signatures(int operator, List<GovernanceStatement> over) {
         return over.stream()
-                .map(bare -> Operators.sign(bare, CHAIN, "op" + operator, key(operator))
+                .map(bare -> OperatorSet.sign(bare, CHAIN, "op" + operator, key(operator))
                         .approvals()
                         .get(0)
                         .sig())
@@ -98,7 +99,7 @@ class SignedProposalStatementsTest {
         return SecretKey.ofSeed(seed);
     }
 
-    private static Governed licence(long codes) {
-        return new Licence(List.of(), "a".repeat(32), "b".repeat(32), codes, 9);
+    private static GovernanceStatement licence(long codes) {
+        return new LicenceStatement(List.of(), "a".repeat(32), "b".repeat(32), codes, 9);
     }
 }

@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.FollowerView;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
-import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.signing.SecretKey;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +17,7 @@ class ValidatorChangeServiceTest {
 
     @Test
     void whatWouldStopTheNetworkIsNotProposed() {
-        String key = new Vkey("v2", SecretKey.ofSeed(new byte[32]).publicKey()).text();
+        String key = new VerificationKey("v2", SecretKey.ofSeed(new byte[32]).publicKey()).text();
         assertThat(add("v2")).isEqualTo("network.no-key");
         assertThat(add(key.replace("v2+", "v1+"))).as("the hash is that of v2").isEqualTo("network.no-key");
         assertThat(add(key)).as("no node follows").isEqualTo("network.not-following");

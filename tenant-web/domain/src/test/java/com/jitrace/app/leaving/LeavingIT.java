@@ -142,7 +142,8 @@ class LeavingIT {
                 Role.BRAND_ADMIN,
                 () -> APPLICATION
                         .the(MovementService.class)
-                        .record(new ReleaseGoodsCommand(new GoodsSelection.Range(ref, 0, 0), "L-1", Optional.empty()))));
+                        .record(new ReleaseGoodsCommand(
+                                new GoodsSelection.Range(ref, 0, 0), "L-1", Optional.empty()))));
         String login = accountService.login(brand.person(Role.BRAND_USER).accountId());
         String key = APPLICATION.the(ApiKeyIssuer.class).issue(login, "line", Duration.ofDays(300));
         ProblemReport.Subject subject = new ProblemReport.Subject(brand.gtin(1), code(ref), "OPEN");

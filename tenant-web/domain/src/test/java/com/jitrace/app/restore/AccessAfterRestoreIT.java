@@ -40,8 +40,8 @@ import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestPeople;
 import com.jitrace.app.testing.TestReceiver;
 import com.jitrace.app.text.MinuteFormat;
-import com.jitrace.launcher.backup.AccessFile;
-import com.jitrace.launcher.database.Installed;
+import com.jitrace.launcher.backup.BackupAccessFile;
+import com.jitrace.launcher.database.InstalledDatabaseState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -199,7 +199,7 @@ class AccessAfterRestoreIT extends RestoreFixture {
         String factor = "INSERT INTO jitracecontrol.factor VALUES ('%s', '" + admin.accountId()
                 + "', 'RECOVERY', '', '', 0, 0, 0)";
         run(List.of(factor.formatted("used"), factor.formatted("unused")));
-        List<String> dump = dump(Installed.CONTROL, "account", "api_key", "factor");
+        List<String> dump = dump(InstalledDatabaseState.CONTROL, "account", "api_key", "factor");
         asAdmin(() -> teamService.disable(dismissed.accountId()));
         asAdmin(() -> apiKeyService.revokeOwn(apiKeyService.own().getFirst().id()));
         APPLICATION.as(
@@ -224,7 +224,7 @@ class AccessAfterRestoreIT extends RestoreFixture {
             throws Exception {
         SignedInUser former = colleague("former", Role.BRAND_ADMIN);
         APPLICATION.as(former, () -> teamService.disable(admin.accountId()));
-        List<String> dump = dump(Installed.CONTROL, "account");
+        List<String> dump = dump(InstalledDatabaseState.CONTROL, "account");
         APPLICATION.as(brand.anotherPerson(Role.BRAND_ADMIN), () -> teamService.disable(former.accountId()));
 
         assertThat(restoreWithAccessFile(dump, folder))
@@ -244,7 +244,7 @@ class AccessAfterRestoreIT extends RestoreFixture {
     private List<String> restoreWithAccessFile(List<String> dump, Path folder) throws IOException, SQLException {
         List<String> warnings = new ArrayList<>();
         try (Connection control = APPLICATION.connectAsAdministrator()) {
-            AccessFile file = AccessFile.in(folder, control);
+            BackupAccessFile file = BackupAccessFile.in(folder, control);
             file.write(control, backup.plusSeconds(9));
             run(dump);
             assertThat(file.apply(control, backup.plusSeconds(10), warnings::add))

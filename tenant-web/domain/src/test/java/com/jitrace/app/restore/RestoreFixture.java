@@ -8,8 +8,8 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
-import com.jitrace.launcher.backup.RestoreMark;
-import com.jitrace.launcher.database.Queries;
+import com.jitrace.launcher.backup.RestoreMarker;
+import com.jitrace.launcher.database.JdbcStatements;
 import com.jitrace.launcher.database.SqlDump;
 import java.io.IOException;
 import java.sql.Connection;
@@ -42,7 +42,8 @@ abstract class RestoreFixture {
     void restore(boolean keepKeys, Optional<List<String>> entries, OrganisationId... further) throws SQLException {
         APPLICATION.clock().move(Duration.ofSeconds(2));
         try (Connection control = APPLICATION.connectAsAdministrator()) {
-            new RestoreMark(backup, APPLICATION.clock().instant(), keepKeys, entries, Optional.empty()).store(control);
+            new RestoreMarker(backup, APPLICATION.clock().instant(), keepKeys, entries, Optional.empty())
+                    .store(control);
         }
         APPLICATION
                 .the(RestoreFinisher.class)
@@ -65,7 +66,7 @@ abstract class RestoreFixture {
     static void run(List<String> statements) throws SQLException {
         try (Connection connection = APPLICATION.connectAsAdministrator()) {
             for (String statement : statements) {
-                Queries.execute(connection, statement);
+                JdbcStatements.execute(connection, statement);
             }
         }
     }

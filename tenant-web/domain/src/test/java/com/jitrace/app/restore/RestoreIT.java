@@ -24,16 +24,16 @@ import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.text.Language;
 import com.jitrace.chain.cli.EntrySummary;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Lift;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Recall;
-import com.jitrace.chain.entry.Receive;
-import com.jitrace.chain.entry.Revoke;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.LiftRecallStatement;
+import com.jitrace.chain.entry.RecallScope;
+import com.jitrace.chain.entry.RecallStatement;
+import com.jitrace.chain.entry.ReceiveStatement;
+import com.jitrace.chain.entry.RevokeStatement;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.signing.BatchSigner;
@@ -110,22 +110,23 @@ class RestoreIT extends RestoreFixture {
         asAdmin(() -> authorisationService.authorise(
                 shop.party(brand),
                 new AuthorisationService.Scope(
-                        Set.of(Act.SELL),
+                        Set.of(AuthorisedAct.SELL),
                         Set.of("*"),
                         Set.of("*"),
                         now,
                         now + Duration.ofDays(9).toMillis())));
         APPLICATION.settle();
-        Scope first = new Scope.OfItems(List.of(new BatchItems(ref, Ranges.of(0, 0))));
+        RecallScope first = new RecallScope.OfItems(List.of(new BatchItems(ref, IndexRanges.of(0, 0))));
         EntrySummary newer = new EntrySummary();
         newer.add(block(
                 brand.party(brand),
                 recall(first),
-                recall(new Scope.OfProduct(product)),
-                new Lift(new Scope.OfProduct(product), Optional.empty(), Optional.empty()),
-                recall(new Scope.OfLot("b".repeat(32))),
-                new Revoke(asAdmin(authorisationService::all).getFirst().id())));
-        Statement receipt = new Receive(Goods.items(ref, Ranges.of(1, 1)), Details.none());
+                recall(new RecallScope.OfProduct(product)),
+                new LiftRecallStatement(new RecallScope.OfProduct(product), Optional.empty(), Optional.empty()),
+                recall(new RecallScope.OfLot("b".repeat(32))),
+                new RevokeStatement(
+                        asAdmin(authorisationService::all).getFirst().id())));
+        Statement receipt = new ReceiveStatement(EventGoods.items(ref, IndexRanges.of(1, 1)), EventDetails.none());
         newer.add(block(shop.party(brand), receipt, receipt));
         newer.add(block("c".repeat(32), receipt));
 
@@ -191,8 +192,8 @@ class RestoreIT extends RestoreFixture {
         return new CertifiedBlock(1, 1, 0, leaves, "");
     }
 
-    private static Recall recall(Scope scope) {
-        return new Recall(scope, Optional.of("safety"), Optional.of("d".repeat(64)));
+    private static RecallStatement recall(RecallScope scope) {
+        return new RecallStatement(scope, Optional.of("safety"), Optional.of("d".repeat(64)));
     }
 
     private static Optional<Verdict.Recall> recallOf(String ref, int index) {

@@ -37,9 +37,9 @@ import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.chain.entry.OwnersWord;
+import com.jitrace.chain.entry.OwnerSignedStatement;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.launcher.backup.RestoreMark;
+import com.jitrace.launcher.backup.RestoreMarker;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -75,7 +75,7 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
         sell(younger, 0);
         TestOwner buyer = seller.another();
         seller.presentTo(buyer);
-        TestOwner.done(robbed.say(OwnersWord.Kind.STOLEN));
+        TestOwner.done(robbed.say(OwnerSignedStatement.Kind.STOLEN));
         APPLICATION.settleAndPublish();
 
         restoreWithNewerChain(saved);
@@ -236,12 +236,12 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
         APPLICATION.forgetCaches();
         APPLICATION.clock().move(Duration.ofSeconds(2));
         try (Connection control = APPLICATION.connectAsAdministrator()) {
-            new RestoreMark(
+            new RestoreMarker(
                             saved.at(),
                             APPLICATION.clock().instant(),
                             true,
                             Optional.of(List.of()),
-                            Optional.of(new RestoreMark.AdoptedBlocks(
+                            Optional.of(new RestoreMarker.AdoptedBlocks(
                                     saved.height(), chain.head().height())))
                     .store(control);
         }
@@ -286,7 +286,8 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
         TestChannel goods = new TestChannel(brand, brand, product, brand.codes(product, 5));
         TestChannel.certified(asAdmin(() -> APPLICATION
                 .the(MovementService.class)
-                .record(new ReleaseGoodsCommand(goods.items(0, 4), TestChannel.LOT, Optional.of(TestChannel.HAMBURG)))));
+                .record(new ReleaseGoodsCommand(
+                        goods.items(0, 4), TestChannel.LOT, Optional.of(TestChannel.HAMBURG)))));
         return goods;
     }
 

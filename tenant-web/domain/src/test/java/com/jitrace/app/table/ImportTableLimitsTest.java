@@ -151,7 +151,8 @@ class ImportTableLimitsTest {
 
     @Test
     void aRowWithManyTextsKeepsEachInItsColumn() throws UnreadableTableException {
-        ImportTable table = KIND.read("code,name,a,b,c,d,\nK1,酒,,xy,1,2\nK2,酒,z,xy,1,,".getBytes(StandardCharsets.UTF_8));
+        ImportTable table =
+                KIND.read("code,name,a,b,c,d,\nK1,酒,,xy,1,2\nK2,酒,z,xy,1,,".getBytes(StandardCharsets.UTF_8));
 
         assertThat(table.rows())
                 .containsExactly(

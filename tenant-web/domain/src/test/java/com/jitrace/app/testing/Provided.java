@@ -183,7 +183,8 @@ class Provided {
     @Produces
     @Singleton
     static DomainTokenLookup domainProofs() {
-        return (domain, token) -> Optional.of(DomainTokenLookup.Found.DNS).filter(found -> !domain.startsWith("no-token."));
+        return (domain, token) ->
+                Optional.of(DomainTokenLookup.Found.DNS).filter(found -> !domain.startsWith("no-token."));
     }
 
     @Produces

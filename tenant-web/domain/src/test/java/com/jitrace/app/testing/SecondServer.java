@@ -1,13 +1,13 @@
 package com.jitrace.app.testing;
 
-import com.jitrace.launcher.database.Access;
-import com.jitrace.launcher.database.Database;
+import com.jitrace.launcher.database.AdditionalDatabaseServer;
+import com.jitrace.launcher.database.DatabaseAdminAccess;
 import com.jitrace.launcher.database.EmbeddedDatabase;
-import com.jitrace.launcher.database.FurtherServer;
+import com.jitrace.launcher.database.RunningDatabase;
 import com.jitrace.launcher.home.DataFolder;
-import com.jitrace.launcher.placement.Servers;
-import com.jitrace.launcher.settings.Settings;
-import com.jitrace.launcher.settings.Settings.DatabaseChoice.External;
+import com.jitrace.launcher.placement.DatabaseServerList;
+import com.jitrace.launcher.settings.LauncherSettings;
+import com.jitrace.launcher.settings.LauncherSettings.DatabaseChoice.External;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.SQLException;
@@ -21,7 +21,7 @@ public final class SecondServer implements AutoCloseable {
 
     private final TestDatabase application;
     private final DataFolder folder;
-    private Database server;
+    private RunningDatabase server;
 
     SecondServer(TestDatabase application) throws IOException {
         this.application = application;
@@ -30,12 +30,12 @@ public final class SecondServer implements AutoCloseable {
         join();
     }
 
-    private Database start() {
-        List<FurtherServer> named = FurtherServer.all(TestDatabase.settings(), folder.tmp());
+    private RunningDatabase start() {
+        List<AdditionalDatabaseServer> named = AdditionalDatabaseServer.all(TestDatabase.settings(), folder.tmp());
         if (!named.isEmpty()) {
             return named.getFirst().database();
         }
-        Database embedded = EmbeddedDatabase.start(folder);
+        RunningDatabase embedded = EmbeddedDatabase.start(folder);
         try {
             TestDatabase.spareTheDisk(embedded);
         } catch (SQLException e) {
@@ -74,14 +74,15 @@ public final class SecondServer implements AutoCloseable {
     }
 
     /** Both servers, as the settings of a command name them. */
-    public Settings settings() {
+    public LauncherSettings settings() {
         Map<String, String> both = new HashMap<>(application.first().environment(External.FIRST));
         both.putAll(server.environment(NUMBER));
-        return Settings.from(name -> both.getOrDefault(name, ""));
+        return LauncherSettings.from(name -> both.getOrDefault(name, ""));
     }
 
-    public Servers servers() {
-        return new Servers(Access.to(application.first()), FurtherServer.all(settings(), folder.tmp()));
+    public DatabaseServerList servers() {
+        return new DatabaseServerList(
+                DatabaseAdminAccess.to(application.first()), AdditionalDatabaseServer.all(settings(), folder.tmp()));
     }
 
     @Override

@@ -16,7 +16,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.upkeep.DueOrganisationWorker;
 import com.jitrace.app.sync.outbox.OutboxSender;
 import com.jitrace.app.sync.projection.Projector;
-import com.jitrace.launcher.database.Access;
+import com.jitrace.launcher.database.DatabaseAdminAccess;
 import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
@@ -125,7 +125,7 @@ public final class TestApplication {
 
     /** A connection to the first database server, as the commands of the launcher have it. */
     public Connection connectAsAdministrator() throws SQLException {
-        return Access.to(database.first()).connect();
+        return DatabaseAdminAccess.to(database.first()).connect();
     }
 
     /** Adds database server 2 until the result is closed. */

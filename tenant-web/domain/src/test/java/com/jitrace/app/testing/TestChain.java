@@ -2,13 +2,13 @@ package com.jitrace.app.testing;
 
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.ValidatorSet;
-import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.node.DirectOrdering;
-import com.jitrace.chain.node.Identity;
 import com.jitrace.chain.node.MemoryBlocks;
 import com.jitrace.chain.node.MemoryState;
 import com.jitrace.chain.node.Node;
+import com.jitrace.chain.node.NodeIdentity;
 import com.jitrace.chain.node.SteppedNode;
 import com.jitrace.chain.signing.SecretKey;
 import java.time.Duration;
@@ -35,10 +35,10 @@ public final class TestChain {
                 "domain.test/jitrace",
                 List.of(new Genesis.Operator(OPERATOR, OPERATOR_KEY.publicKey())),
                 1,
-                new ValidatorSet(List.of(new Vkey("v1", vote.publicKey()))));
+                new ValidatorSet(List.of(new VerificationKey("v1", vote.publicKey()))));
         node = SteppedNode.start(new Node.Parts(
                 genesis,
-                new Identity("v1", vote, key(3)),
+                new NodeIdentity("v1", vote, key(3)),
                 new MemoryBlocks(),
                 new MemoryState(),
                 new DirectOrdering(),

@@ -12,7 +12,7 @@ import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -45,7 +45,12 @@ public record TestChannel(TestOrganisation brand, TestOrganisation shop, String 
                         .authorise(
                                 partner.party(brand),
                                 new AuthorisationService.Scope(
-                                        Set.of(Act.RECEIVE, Act.SHIP, Act.SELL, Act.RETURN, Act.CORRECT),
+                                        Set.of(
+                                                AuthorisedAct.RECEIVE,
+                                                AuthorisedAct.SHIP,
+                                                AuthorisedAct.SELL,
+                                                AuthorisedAct.RETURN,
+                                                AuthorisedAct.CORRECT),
                                         Set.of("*"),
                                         Set.of("*"),
                                         now,

@@ -3,13 +3,13 @@ package com.jitrace.app.testing;
 import com.jitrace.app.organisation.tenancy.DatabaseAdminLogin;
 import com.jitrace.app.organisation.tenancy.DatabaseServers;
 import com.jitrace.app.organisation.tenancy.TenantConnectionProvider;
-import com.jitrace.launcher.database.Access;
-import com.jitrace.launcher.database.Database;
+import com.jitrace.launcher.database.DatabaseAdminAccess;
 import com.jitrace.launcher.database.EmbeddedDatabase;
 import com.jitrace.launcher.database.ExternalDatabase;
+import com.jitrace.launcher.database.RunningDatabase;
 import com.jitrace.launcher.home.DataFolder;
-import com.jitrace.launcher.settings.Settings;
-import com.jitrace.launcher.settings.Settings.DatabaseChoice.External;
+import com.jitrace.launcher.settings.LauncherSettings;
+import com.jitrace.launcher.settings.LauncherSettings.DatabaseChoice.External;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
 import io.agroal.api.security.NamePrincipal;
@@ -50,7 +50,7 @@ final class TestDatabase {
 
     private final TestTransactions transactions;
     private final DataFolder folder;
-    private final Database server;
+    private final RunningDatabase server;
     private final Map<Integer, AgroalDataSource> pools = new ConcurrentHashMap<>();
     private final Map<Integer, DatabaseAdminLogin> logins = new ConcurrentHashMap<>();
 
@@ -71,7 +71,7 @@ final class TestDatabase {
     }
 
     /** Makes a server known to the application, as a start with its settings does. */
-    void add(int number, Database added) {
+    void add(int number, RunningDatabase added) {
         remove(number);
         logins.put(
                 number,
@@ -102,7 +102,7 @@ final class TestDatabase {
         Optional.ofNullable(pools.remove(number)).ifPresent(AgroalDataSource::close);
     }
 
-    Database first() {
+    RunningDatabase first() {
         return server;
     }
 
@@ -114,19 +114,19 @@ final class TestDatabase {
      * Its settings have names of their own, because the organisations there are dropped. JITRACE_TEST_DB_USER is read like JITRACE_DB_USER, and so on;
      * each may be a property like {@code jitrace.test.db.url}.
      */
-    static Settings settings() {
-        return Settings.from(
+    static LauncherSettings settings() {
+        return LauncherSettings.from(
                 name -> name.startsWith("JITRACE_DB_") ? setting(name.replace("JITRACE_DB_", "JITRACE_TEST_DB_")) : "");
     }
 
-    private static Database start(DataFolder folder) {
+    private static RunningDatabase start(DataFolder folder) {
         return settings().database() instanceof External other
                 ? ExternalDatabase.check(other, folder, line -> {})
                 : startEmpty(folder);
     }
 
     /** New files are made faster than the thousands of tables of the last run are dropped. */
-    private static Database startEmpty(DataFolder folder) {
+    private static RunningDatabase startEmpty(DataFolder folder) {
         try {
             DataFolder.delete(folder.root().resolve("db"));
         } catch (IOException e) {
@@ -157,8 +157,8 @@ final class TestDatabase {
     }
 
     /** Each organisation has about ninety tables, and no test here cuts the power. */
-    static void spareTheDisk(Database embedded) throws SQLException {
-        try (Connection connection = Access.to(embedded).connect();
+    static void spareTheDisk(RunningDatabase embedded) throws SQLException {
+        try (Connection connection = DatabaseAdminAccess.to(embedded).connect();
                 Statement statement = connection.createStatement()) {
             statement.execute("SET GLOBAL innodb_flush_log_at_trx_commit = 0, innodb_file_per_table = 0, sync_frm = 0");
         }

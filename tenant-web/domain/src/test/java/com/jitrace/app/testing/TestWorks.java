@@ -30,7 +30,7 @@ import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import com.jitrace.app.supply.specification.SpecificationText;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.gateway.ChainGateway;
 import java.time.Duration;
@@ -75,7 +75,11 @@ public final class TestWorks {
                 authorisationService -> authorisationService.authorise(
                         supplierParty,
                         new AuthorisationService.Scope(
-                                Set.of(Act.COMMISSION, Act.PACK, Act.SHIP, Act.RECEIVE),
+                                Set.of(
+                                        AuthorisedAct.COMMISSION,
+                                        AuthorisedAct.PACK,
+                                        AuthorisedAct.SHIP,
+                                        AuthorisedAct.RECEIVE),
                                 Set.of(seal),
                                 Set.of(area),
                                 now,

@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.projection.CatchUpState;
 import com.jitrace.app.web.monitoring.HealthResponses;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.Head;
+import com.jitrace.chain.gateway.ChainHead;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -73,7 +73,7 @@ public class ReadinessCheck implements HealthCheck {
         String database = database();
         String opened = database.equals("ok") ? keys() : "not known";
         Optional<String> lack = database.equals("ok") ? lack() : Optional.empty();
-        Head head = chain.head();
+        ChainHead head = chain.head();
         HealthCheckResponseBuilder answer = HealthCheckResponse.named("jitrace")
                 .withData("database", database)
                 .withData("keys", opened)

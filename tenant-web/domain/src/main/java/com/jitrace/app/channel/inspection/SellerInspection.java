@@ -16,7 +16,8 @@ import java.util.Optional;
  * @param codes as they were scanned or typed; none if they were removed
  * @param words a note, or ""
  */
-public record SellerInspection(boolean bought, String seller, String place, String city, List<String> codes, String words) {
+public record SellerInspection(
+        boolean bought, String seller, String place, String city, List<String> codes, String words) {
     public static final int SELLER_CHARACTERS_MAX = 120;
     public static final int CODES_MAX = 200;
 

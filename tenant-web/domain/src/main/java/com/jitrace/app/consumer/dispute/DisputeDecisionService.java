@@ -14,7 +14,7 @@ import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
-import com.jitrace.chain.entry.Dispute;
+import com.jitrace.chain.entry.DisputeStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -140,9 +140,9 @@ public class DisputeDecisionService {
         }
         DisputeCase dispute = current.get();
         switch (step) {
-            case MARK -> announce(dispute, item, Dispute.Kind.DISPUTE);
-            case VOID -> announce(dispute, item, Dispute.Kind.VOID);
-            case UPHOLD -> announce(dispute, item, Dispute.Kind.UPHOLD);
+            case MARK -> announce(dispute, item, DisputeStatement.Kind.DISPUTE);
+            case VOID -> announce(dispute, item, DisputeStatement.Kind.VOID);
+            case UPHOLD -> announce(dispute, item, DisputeStatement.Kind.UPHOLD);
             case ACCEPT -> {
                 claimRightRepository.grant(item, dispute.getBuyerKey().orElseThrow());
                 dispute.close(DisputeCase.Outcome.ACCEPTED);
@@ -152,7 +152,8 @@ public class DisputeDecisionService {
         return OwnerRequestResult.of(step);
     }
 
-    private void announce(DisputeCase dispute, OwnableItem item, Dispute.Kind kind) {
-        dispute.noteAnnouncement(ownerActSubmitter.announce(item, unitOfWork.user(), new Dispute(kind, item.name())));
+    private void announce(DisputeCase dispute, OwnableItem item, DisputeStatement.Kind kind) {
+        dispute.noteAnnouncement(
+                ownerActSubmitter.announce(item, unitOfWork.user(), new DisputeStatement(kind, item.name())));
     }
 }

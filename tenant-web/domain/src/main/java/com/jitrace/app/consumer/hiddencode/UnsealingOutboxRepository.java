@@ -9,8 +9,8 @@ import com.jitrace.app.geo.Regions;
 import com.jitrace.app.sync.document.CommitmentFactory;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Place;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventPlace;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -30,21 +30,21 @@ class UnsealingOutboxRepository {
 
     void addOpened(OwnableItem item, ItemUnsealing unsealing) {
         String region = AreaHierarchy.region(unsealing.area());
-        Details details = Details.none();
+        EventDetails details = EventDetails.none();
         if (Regions.known(region)) {
             String commitment = commitmentFactory.createCommitment(CanonicalJson.EMPTY
                     .with("city", RecordedCityName.of(unsealing.area()))
                     .with("day", unsealing.openedOn()));
-            details = details.withPlace(new Place(AreaHierarchy.country(region), region, Optional.of(commitment)));
+            details = details.withPlace(new EventPlace(AreaHierarchy.country(region), region, Optional.of(commitment)));
         }
         add(item, UnsealingObservation.OPENED, details);
     }
 
     void addWithdrawn(OwnableItem item) {
-        add(item, UnsealingObservation.WITHDRAWN, Details.none());
+        add(item, UnsealingObservation.WITHDRAWN, EventDetails.none());
     }
 
-    private void add(OwnableItem item, UnsealingObservation step, Details details) {
+    private void add(OwnableItem item, UnsealingObservation step, EventDetails details) {
         outbox.addAgain(
                 item.issued().brand(),
                 item.brandParty(),

@@ -26,7 +26,13 @@ class OwnerNotifications implements DomainEventListener {
     private static final String NEW_KEY = ENTRY + "recover-notice";
     private static final String DISPUTE = ENTRY + "dispute";
     private static final Set<String> TYPES = Stream.concat(
-                    Stream.of(RECALL, NEW_KEY, DISPUTE, TakerReadyEvent.TYPE, ServiceRecordedEvent.TYPE, OwnersRecordsLostEvent.TYPE),
+                    Stream.of(
+                            RECALL,
+                            NEW_KEY,
+                            DISPUTE,
+                            TakerReadyEvent.TYPE,
+                            ServiceRecordedEvent.TYPE,
+                            OwnersRecordsLostEvent.TYPE),
                     OwnerHistoryQueries.ENDING_ACTS.stream().map(ENTRY::concat))
             .collect(Collectors.toUnmodifiableSet());
 

@@ -2,9 +2,9 @@ package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
-import com.jitrace.chain.entry.Transfer;
+import com.jitrace.chain.entry.OwnerTransferStatement;
+import com.jitrace.chain.merkle.DomainSeparationTag;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.Tag;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -125,11 +125,11 @@ public class HandoverService {
         return ownerActSubmitter
                 .carry(
                         item,
-                        new Transfer(
+                        new OwnerTransferStatement(
                                 item.name(),
                                 taker.key(),
-                                new Transfer.Offer(offer.invite(), offer.notAfter(), sig),
-                                new Transfer.Accept(taker.byInvite(), taker.byTaker())))
+                                new OwnerTransferStatement.Offer(offer.invite(), offer.notAfter(), sig),
+                                new OwnerTransferStatement.Accept(taker.byInvite(), taker.byTaker())))
                 .then(sequence -> {
                     // the former owner could not erase their words any more
                     ownerLinkRepository.endAll(item);
@@ -141,7 +141,7 @@ public class HandoverService {
         if (!OwnableItem.isKey(taker.key())) {
             return false;
         }
-        byte[] accepted = Tag.ACCEPT.before(Transfer.Accept.signed(
+        byte[] accepted = DomainSeparationTag.ACCEPT.before(OwnerTransferStatement.Accept.signed(
                 item.name(),
                 taker.key(),
                 Hash.over(offered(item, offer.invite(), offer.notAfter())).hex()));
@@ -150,7 +150,8 @@ public class HandoverService {
     }
 
     private static byte[] offered(OwnableItem item, String invite, long notAfter) {
-        return Tag.OFFER.before(Transfer.Offer.signed(item.chain(), invite, item.name(), notAfter, item.sequence()));
+        return DomainSeparationTag.OFFER.before(
+                OwnerTransferStatement.Offer.signed(item.chain(), invite, item.name(), notAfter, item.sequence()));
     }
 
     private OwnerRequestResult<OpenOffer> open(OwnableItem item, String invite) {

@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.ownership;
 
-import com.jitrace.app.consumer.scananalysis.CheckCountWorker;
 import com.jitrace.app.consumer.scananalysis.CheckCountIncrement;
+import com.jitrace.app.consumer.scananalysis.CheckCountWorker;
 import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.goods.code.CodeLookup;
 import jakarta.enterprise.context.ApplicationScoped;

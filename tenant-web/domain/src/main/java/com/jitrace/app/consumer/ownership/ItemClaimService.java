@@ -10,14 +10,14 @@ import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.sync.document.CommitmentFactory;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Claim;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Observe;
-import com.jitrace.chain.entry.Place;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.EventPlace;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.ObserveStatement;
+import com.jitrace.chain.entry.OwnerClaimStatement;
 import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.merkle.Tag;
+import com.jitrace.chain.merkle.DomainSeparationTag;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -97,10 +97,13 @@ public class ItemClaimService {
             return obstacle.get().answer();
         } else if (!OwnableItem.isKey(key)
                 || !OwnableItem.isSigned(
-                        key, Tag.CLAIM.before(Claim.signed(item.chain(), item.name(), key, item.sequence())), sig)) {
+                        key,
+                        DomainSeparationTag.CLAIM.before(
+                                OwnerClaimStatement.signed(item.chain(), item.name(), key, item.sequence())),
+                        sig)) {
             return OwnerRefusal.SIGNATURE.answer();
         }
-        Claim claim = new Claim(item.name(), Optional.empty(), key, sig);
+        OwnerClaimStatement claim = new OwnerClaimStatement(item.name(), Optional.empty(), key, sig);
         Optional<PurchaseDetails> buyersWord = purchase.filter(said -> !sold);
         return ownerActSubmitter.alone(
                 item,
@@ -176,14 +179,15 @@ public class ItemClaimService {
     }
 
     /** A claim has no place. An observation in the same batch has one, and each released validator accepts it. */
-    private Observe observed(OwnableItem item, PurchaseDetails purchase) {
+    private ObserveStatement observed(OwnableItem item, PurchaseDetails purchase) {
         String opening = commitmentFactory.createCommitment(CanonicalJson.EMPTY
                 .with("city", purchase.publicCity().orElseThrow())
                 .with("day", purchase.day().toString()));
-        Place place = new Place(purchase.region().substring(0, 2), purchase.region(), Optional.of(opening));
-        return new Observe(
-                Goods.items(item.issued().ref(), Ranges.ofIndices(item.issued().index())),
+        EventPlace place = new EventPlace(purchase.region().substring(0, 2), purchase.region(), Optional.of(opening));
+        return new ObserveStatement(
+                EventGoods.items(
+                        item.issued().ref(), IndexRanges.ofIndices(item.issued().index())),
                 "purchase",
-                Details.none().withPlace(place));
+                EventDetails.none().withPlace(place));
     }
 }

@@ -2,8 +2,8 @@ package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
-import com.jitrace.chain.entry.OwnersWord;
-import com.jitrace.chain.merkle.Tag;
+import com.jitrace.chain.entry.OwnerSignedStatement;
+import com.jitrace.chain.merkle.DomainSeparationTag;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
@@ -20,16 +20,19 @@ public class ItemFlagService {
     }
 
     /** Gives the owner sequence that the item has once the word is final. */
-    public OwnerRequestResult<Long> flag(OwnableItem item, OwnersWord.Kind kind, String sig) {
+    public OwnerRequestResult<Long> flag(OwnableItem item, OwnerSignedStatement.Kind kind, String sig) {
         return item.signedByOwner(
-                        Tag.OWNER.before(OwnersWord.signed(item.chain(), kind, item.name(), item.sequence())), sig)
+                        DomainSeparationTag.OWNER.before(
+                                OwnerSignedStatement.signed(item.chain(), kind, item.name(), item.sequence())),
+                        sig)
                 .then(owner -> fits(kind, owner)
                         ? ownerActSubmitter.alone(
-                                item, () -> ownerActSubmitter.carry(item, new OwnersWord(kind, item.name(), sig)))
+                                item,
+                                () -> ownerActSubmitter.carry(item, new OwnerSignedStatement(kind, item.name(), sig)))
                         : OwnerRefusal.NOTHING_TO_DO.answer());
     }
 
-    private boolean fits(OwnersWord.Kind kind, ItemOwnership owner) {
+    private boolean fits(OwnerSignedStatement.Kind kind, ItemOwnership owner) {
         return switch (kind) {
             case STOLEN -> !owner.stolen();
             case FOUND -> owner.stolen();

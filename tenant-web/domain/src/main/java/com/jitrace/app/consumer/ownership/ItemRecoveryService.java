@@ -3,8 +3,8 @@ package com.jitrace.app.consumer.ownership;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
-import com.jitrace.chain.entry.Recovery;
-import com.jitrace.chain.merkle.Tag;
+import com.jitrace.chain.entry.OwnerRecoveryStatement;
+import com.jitrace.chain.merkle.DomainSeparationTag;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -96,9 +96,12 @@ public class ItemRecoveryService {
             return OwnerRefusal.RECOVERY_NOT_DUE.answer();
         }
         return OwnableItem.isSigned(
-                        key, Tag.OWNER.before(Recovery.signed(item.chain(), item.name(), key, item.sequence())), sig)
+                        key,
+                        DomainSeparationTag.OWNER.before(
+                                OwnerRecoveryStatement.signed(item.chain(), item.name(), key, item.sequence())),
+                        sig)
                 ? ownerActSubmitter.alone(
-                        item, () -> ownerActSubmitter.carry(item, new Recovery(item.name(), key, sig)))
+                        item, () -> ownerActSubmitter.carry(item, new OwnerRecoveryStatement(item.name(), key, sig)))
                 : OwnerRefusal.SIGNATURE.answer();
     }
 }

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.OutboxRepository;
-import com.jitrace.chain.entry.Ownership;
+import com.jitrace.chain.entry.OwnershipStatement;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -59,12 +59,12 @@ public class OwnerActSubmitter {
     }
 
     /** Call it within {@link #alone}. Gives the owner sequence after the act; the same act again is answered like the first time. */
-    OwnerRequestResult<Long> carry(OwnableItem item, Ownership act) {
+    OwnerRequestResult<Long> carry(OwnableItem item, OwnershipStatement act) {
         return carry(item, act, () -> List.of(act));
     }
 
     /** @param batch the act with the statements that become final together with it */
-    OwnerRequestResult<Long> carry(OwnableItem item, Ownership act, Supplier<List<Statement>> batch) {
+    OwnerRequestResult<Long> carry(OwnableItem item, OwnershipStatement act, Supplier<List<Statement>> batch) {
         String digest = Hash.over(act.body().canonical()).hex();
         Optional<OwnerActRepository.LastAct> waiting = waiting(item);
         if (waiting.isPresent()) {
@@ -80,7 +80,7 @@ public class OwnerActSubmitter {
     }
 
     /** Call it within {@link #alone}. Gives the row of the outbox with which the brand announces a new key or a step of a dispute. */
-    public long announce(OwnableItem item, SignedInUser who, Ownership notice) {
+    public long announce(OwnableItem item, SignedInUser who, OwnershipStatement notice) {
         return outbox.add(item.issued().brand(), item.brandParty(), "ownership", who, List.of(notice));
     }
 

@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
-import com.jitrace.chain.entry.RecoveryNotice;
+import com.jitrace.chain.entry.RecoveryNoticeStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -110,8 +110,8 @@ public class RecoveryDecisionService {
         if (announce && who.has(Role.OPERATOR) && !isSecond(who, item, id)) {
             return OwnerRefusal.SECOND_OPERATOR.answer();
         }
-        RecoveryNotice notice =
-                new RecoveryNotice(item.name(), file.get().request().getNewKey(), Optional.empty());
+        RecoveryNoticeStatement notice =
+                new RecoveryNoticeStatement(item.name(), file.get().request().getNewKey(), Optional.empty());
         return ownerActSubmitter.alone(item, () -> {
             Optional<RecoveryCase> current = undecided(id);
             if (current.isEmpty()) {

@@ -22,7 +22,14 @@ public record CheckHistory(
         SourceNetworkCheckCounts voices) {
     /** The history of an item without checks. */
     public static final CheckHistory NONE = new CheckHistory(
-            0, List.of(), "", new SinceSale(0, 0), SuspicionScore.ZERO, CodeCopyMark.NONE, 0, SourceNetworkCheckCounts.NONE);
+            0,
+            List.of(),
+            "",
+            new SinceSale(0, 0),
+            SuspicionScore.ZERO,
+            CodeCopyMark.NONE,
+            0,
+            SourceNetworkCheckCounts.NONE);
 
     /** @param saleLeaf the log index of the sale that the checks followed; 0 = none, -1 = whichever sale is the present one */
     public record SinceSale(long saleLeaf, int checks) {}

@@ -76,7 +76,8 @@ final class RepeatedLoadFilter {
      *
      * @param epochDay days since 1970, UTC
      */
-    synchronized Optional<CheckCountIncrement> visit(long epochDay, String item, PageVisit visit, CheckLocation location) {
+    synchronized Optional<CheckCountIncrement> visit(
+            long epochDay, String item, PageVisit visit, CheckLocation location) {
         if (epochDay > keyDay) {
             mac = withNewKey(random);
             prefixes.invalidateAll();

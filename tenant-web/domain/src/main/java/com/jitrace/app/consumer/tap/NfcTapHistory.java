@@ -104,8 +104,8 @@ final class NfcTapHistory {
     Optional<TagDoubtedEvent> doubt() {
         int highest = counters.values().stream().reduce(0, Math::max);
         return newDoubt
-                ? Optional.of(
-                        new TagDoubtedEvent(item.ref(), item.index(), highest, counters.size(), reused, invalid, skipped))
+                ? Optional.of(new TagDoubtedEvent(
+                        item.ref(), item.index(), highest, counters.size(), reused, invalid, skipped))
                 : Optional.empty();
     }
 

@@ -2,10 +2,10 @@ package com.jitrace.app.consumer.unsealing;
 
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Observe;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.ObserveStatement;
 import com.jitrace.chain.merkle.Hash;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -36,7 +36,7 @@ public enum UnsealingObservation {
         return kind;
     }
 
-    public Observe about(String ref, int index, Details details) {
-        return new Observe(Goods.items(ref, Ranges.ofIndices(index)), kind, details.withDoc(doc));
+    public ObserveStatement about(String ref, int index, EventDetails details) {
+        return new ObserveStatement(EventGoods.items(ref, IndexRanges.ofIndices(index)), kind, details.withDoc(doc));
     }
 }

@@ -1,13 +1,13 @@
 package com.jitrace.app.consumer.verification;
 
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.ItemName;
-import com.jitrace.chain.entry.Movement;
-import com.jitrace.chain.entry.Ownership;
-import com.jitrace.chain.entry.Packing;
-import com.jitrace.chain.entry.Recalling;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.MovementStatement;
+import com.jitrace.chain.entry.OwnershipStatement;
+import com.jitrace.chain.entry.PackingStatement;
+import com.jitrace.chain.entry.RecallOrLiftStatement;
+import com.jitrace.chain.entry.RecallScope;
 import com.jitrace.chain.entry.Statement;
 import java.util.List;
 import java.util.Set;
@@ -25,32 +25,32 @@ record PendingStatementFinder(String ref, int index, String productId, String lo
     }
 
     private boolean isMeant(Statement statement) {
-        if (statement instanceof Movement movement) {
-            return movement.goods() instanceof Goods.OfUnit unit
+        if (statement instanceof MovementStatement movement) {
+            return movement.goods() instanceof EventGoods.OfUnit unit
                     ? units.contains(unit.unit())
-                    : isIn(((Goods.Loose) movement.goods()).items());
-        } else if (statement instanceof Packing packing) {
+                    : isIn(((EventGoods.Loose) movement.goods()).items());
+        } else if (statement instanceof PackingStatement packing) {
             return isIn(packing.contents().items())
                     || packing.contents().units().stream().anyMatch(units::contains);
-        } else if (statement instanceof Recalling recalling) {
+        } else if (statement instanceof RecallOrLiftStatement recalling) {
             return isIn(recalling.scope());
-        } else if (statement instanceof Ownership ownership) {
+        } else if (statement instanceof OwnershipStatement ownership) {
             return ownership.item().equals(new ItemName(ref, index));
         }
         return false;
     }
 
-    private boolean isIn(Scope scope) {
-        if (scope instanceof Scope.OfProduct product) {
+    private boolean isIn(RecallScope scope) {
+        if (scope instanceof RecallScope.OfProduct product) {
             return product.product().equals(productId);
-        } else if (scope instanceof Scope.OfBatch batch) {
+        } else if (scope instanceof RecallScope.OfBatch batch) {
             return batch.batch().equals(ref);
-        } else if (scope instanceof Scope.OfLot other) {
+        } else if (scope instanceof RecallScope.OfLot other) {
             return other.lot().equals(lot);
-        } else if (scope instanceof Scope.OfUnit unit) {
+        } else if (scope instanceof RecallScope.OfUnit unit) {
             return units.contains(unit.unit());
         }
-        return isIn(((Scope.OfItems) scope).items());
+        return isIn(((RecallScope.OfItems) scope).items());
     }
 
     private boolean isIn(List<BatchItems> items) {

@@ -6,7 +6,7 @@ import com.jitrace.app.sync.chainstatus.ChainAvailability;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.ProjectionProgress;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.IndexRanges;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -40,7 +40,8 @@ class RecordFreshnessReader {
     List<Outbox.OnTheWay> pending(IssuedItem item) {
         return outbox.hasOpenRows()
                 ? outbox.onTheirWay(
-                        List.of(new BatchItems(item.ref(), Ranges.of(item.index(), item.index()))), WAITING_ROWS_MAX)
+                        List.of(new BatchItems(item.ref(), IndexRanges.of(item.index(), item.index()))),
+                        WAITING_ROWS_MAX)
                 : List.of();
     }
 

@@ -1,8 +1,8 @@
 package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.consumer.scananalysis.CheckHistory;
-import com.jitrace.app.consumer.unsealing.SealStatus;
 import com.jitrace.app.consumer.unsealing.ItemUnsealing;
+import com.jitrace.app.consumer.unsealing.SealStatus;
 import com.jitrace.app.consumer.unsealing.UnsealingObservation;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;

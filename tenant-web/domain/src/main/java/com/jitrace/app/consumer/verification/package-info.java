@@ -24,10 +24,10 @@
  *   <tr><td>{@code CheckedItemCache} <td>which items were checked before <td>renewed from the log {@code first_check}
  *   <tr><td>{@code QueryCache} <td>the cursor, cities of steps, products, lots, recalls, shops, brands' texts, API
  *       keys, sums of goods <td>when one of the query's tables changes
- *   <tr><td>the chain's {@code Publication}, {@code ProofJson} <td>proofs of entries and states, and their JSON <td>at
+ *   <tr><td>the chain's {@code CheckpointPublisher}, {@code ProofJson} <td>proofs of entries and states, and their JSON <td>at
  *       the next checkpoint
  *   <tr><td>{@code PageGzip} <td>the compressed style sheet <td>never
- *   <tr><td>{@code CachedSubtrees} <td>inner hashes of the log <td>never
+ *   <tr><td>{@code SubtreeRootCache} <td>inner hashes of the log <td>never
  *   <tr><td>{@code PanelRenderer} <td>the HTML of packs' panels, keyed by their values <td>never
  * </table>
  *

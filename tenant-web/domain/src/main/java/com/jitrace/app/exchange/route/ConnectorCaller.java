@@ -2,8 +2,8 @@ package com.jitrace.app.exchange.route;
 
 import com.jitrace.app.extension.ConnectorDescription;
 import com.jitrace.app.extension.InstalledConnectorRegistry;
-import com.jitrace.app.limit.ReadMemoryBudget;
 import com.jitrace.app.limit.MemoryWorkSlots;
+import com.jitrace.app.limit.ReadMemoryBudget;
 import com.jitrace.spi.connector.Connector;
 import com.jitrace.spi.connector.ConnectorSetting;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -35,7 +35,8 @@ public class ConnectorCaller {
     }
 
     /** @throws RouteException with the connector's own sentence, or if it is broken */
-    public <C extends Connector, T> T call(IntegrationRoute route, Class<C> kind, BiFunction<C, Map<String, String>, T> call) {
+    public <C extends Connector, T> T call(
+            IntegrationRoute route, Class<C> kind, BiFunction<C, Map<String, String>, T> call) {
         return call(route.connector(), route::setting, kind, call);
     }
 
@@ -83,6 +84,7 @@ public class ConnectorCaller {
     }
 
     private Stream<ConnectorDescription> described(String id) {
-        return installedConnectorRegistry.all().stream().filter(connector -> connector.id().equals(id));
+        return installedConnectorRegistry.all().stream()
+                .filter(connector -> connector.id().equals(id));
     }
 }

@@ -32,7 +32,8 @@ public class RuleSetDraftService {
     private final InstalledPackRegistry installedPackRegistry;
 
     @Inject
-    RuleSetDraftService(UnitOfWork unitOfWork, RuleSetRepository ruleSets, InstalledPackRegistry installedPackRegistry) {
+    RuleSetDraftService(
+            UnitOfWork unitOfWork, RuleSetRepository ruleSets, InstalledPackRegistry installedPackRegistry) {
         this.unitOfWork = unitOfWork;
         this.ruleSets = ruleSets;
         this.installedPackRegistry = installedPackRegistry;

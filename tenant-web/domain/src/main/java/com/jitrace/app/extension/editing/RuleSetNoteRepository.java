@@ -6,9 +6,9 @@ import com.jitrace.app.sync.document.CommitmentFactory;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Note;
+import com.jitrace.chain.entry.NoteStatement;
+import com.jitrace.chain.gateway.BatchOutcome;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.Outcome;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -51,7 +51,9 @@ class RuleSetNoteRepository {
                         "packFile",
                         Hash.over(content.getBytes(StandardCharsets.UTF_8)).hex())
                 .with("version", version));
-        return new Sent(commitment, outbox.add(who.organisation(), party, "rules", who, List.of(new Note(commitment))));
+        return new Sent(
+                commitment,
+                outbox.add(who.organisation(), party, "rules", who, List.of(new NoteStatement(commitment))));
     }
 
     boolean isRefused(long outboxId) {
@@ -62,7 +64,7 @@ class RuleSetNoteRepository {
     Optional<Long> leafIndex(long outboxId) {
         // entries follow their batch's own leaf
         return outbox.certified(outboxId)
-                .flatMap(sent -> chain.outcome(sent.batchId()) instanceof Outcome.Final batch
+                .flatMap(sent -> chain.outcome(sent.batchId()) instanceof BatchOutcome.Final batch
                         ? Optional.of(batch.firstIndex() + 1 + sent.firstEntry())
                         : Optional.empty());
     }

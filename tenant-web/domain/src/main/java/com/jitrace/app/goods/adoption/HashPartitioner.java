@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.adoption;
 
-import com.jitrace.app.goods.serial.store.SerialIndexEntry;
 import com.jitrace.app.goods.serial.store.SerialCipher;
+import com.jitrace.app.goods.serial.store.SerialIndexEntry;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -10,9 +10,9 @@ import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.SerialRow;
 import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
+import com.jitrace.app.goods.serial.store.SerialCipher;
 import com.jitrace.app.goods.serial.store.SerialIndexEntry;
 import com.jitrace.app.goods.serial.store.SerialIndexRepository;
-import com.jitrace.app.goods.serial.store.SerialCipher;
 import com.jitrace.app.goods.serial.store.SerialTextReader;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -20,7 +20,7 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.RightsQueries;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Lot;
+import com.jitrace.chain.entry.LotStatement;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -146,7 +146,7 @@ class SerialAdoptionWriter {
                 brandParty,
                 "serials",
                 issuer,
-                List.of(new Lot(
+                List.of(new LotStatement(
                         adoption.anchor(),
                         adoption.productId(),
                         Optional.of(serials.root().hex()))));

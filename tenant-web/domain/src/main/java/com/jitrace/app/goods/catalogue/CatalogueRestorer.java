@@ -77,7 +77,7 @@ public class CatalogueRestorer {
         long submission = outbox.addAgain(
                 brand,
                 party,
-                new com.jitrace.chain.entry.Product(
+                new com.jitrace.chain.entry.ProductStatement(
                         product.id(), Optional.empty(), Optional.empty(), product.sheetHash()));
         int version = productVersionRepository.versionsOf(product.id()).size() + 1;
         productVersionRepository.insert(new ProductVersion(

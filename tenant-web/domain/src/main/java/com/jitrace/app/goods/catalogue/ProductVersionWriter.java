@@ -70,12 +70,12 @@ class ProductVersionWriter {
 
     private Statement statement(Product product, Gtin gtin, boolean isNew) {
         if (!isNew) {
-            return new com.jitrace.chain.entry.Product(
+            return new com.jitrace.chain.entry.ProductStatement(
                     product.id(), Optional.empty(), Optional.empty(), product.sheetHash());
         }
         String commitment = commitmentFactory.createCommitment(CanonicalJson.EMPTY.with("gtin", gtin.value()));
 
-        return new com.jitrace.chain.entry.Product(
+        return new com.jitrace.chain.entry.ProductStatement(
                 product.id(), Optional.empty(), Optional.of(commitment), product.sheetHash());
     }
 

@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.table.ColumnHeader;
-import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.ImportTable;
+import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.text.SpellingNormaliser;
@@ -102,7 +102,8 @@ final class ShopExportReader {
         }
     }
 
-    private static Optional<ImportTable> asCatalogue(ImportTable table, String prefixes) throws UnreadableTableException {
+    private static Optional<ImportTable> asCatalogue(ImportTable table, String prefixes)
+            throws UnreadableTableException {
         ShopExportReader export = new ShopExportReader(table, prefixes);
         boolean known = export.handle >= 0 || column(table, Set.of(WOOCOMMERCE_BARCODE)) >= 0;
         if (!known || export.barcode < 0 || export.name < 0) {
@@ -153,7 +154,8 @@ final class ShopExportReader {
                 lines.add(table.line(number));
             }
         }
-        ImportTable read = new ImportTable(header(), rows, lines, table.notes()).with(LocalisableMessage.of("table.shop"));
+        ImportTable read =
+                new ImportTable(header(), rows, lines, table.notes()).with(LocalisableMessage.of("table.shop"));
         int leftOut = table.rows().size() - rows.size();
         return leftOut == 0 ? read : read.with(LocalisableMessage.of("table.shop-left-out", leftOut));
     }
@@ -230,8 +232,9 @@ final class ShopExportReader {
 
     /** The variant's own picture, then those of its product that do not show another variant. */
     private String pictures(List<String> row, List<List<String>> product) {
-        Set<String> ofVariants =
-                product.stream().map(other -> ImportTable.cell(other, variantPicture)).collect(Collectors.toSet());
+        Set<String> ofVariants = product.stream()
+                .map(other -> ImportTable.cell(other, variantPicture))
+                .collect(Collectors.toSet());
         return Stream.concat(
                         Stream.of(ImportTable.cell(row, handle >= 0 ? variantPicture : picture)),
                         product.stream()

@@ -10,11 +10,11 @@ import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Cancel;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Limits;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.CancelStatement;
+import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.IndexRanges;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -26,7 +26,7 @@ import java.util.Optional;
 @Allowed(Role.BRAND_ADMIN)
 public class CodeCancellationService {
     /** Most codes in one cancellation. */
-    public static final int CODES_MAX = Limits.ENTRY_ITEMS_MAX;
+    public static final int CODES_MAX = ChainLimits.ENTRY_ITEMS_MAX;
 
     public sealed interface Cancellation permits Waiting, NotCancelled {}
 
@@ -73,15 +73,15 @@ public class CodeCancellationService {
             boolean untouched = readModelQueries.runs(ref, first, last).stream()
                     .allMatch(run -> run.state().status().equals(ItemState.ISSUED));
             return untouched
-                    ? send(who, batch.get(), Ranges.of(first, last))
+                    ? send(who, batch.get(), IndexRanges.of(first, last))
                     : new NotCancelled("cancel.not-issued", "");
         });
     }
 
-    private Cancellation send(SignedInUser who, CertifiedBatch batch, Ranges ranges) {
-        Cancel cancel = new Cancel(
-                new Goods.Loose(List.of(new BatchItems(batch.ref(), ranges))),
-                Details.none().withAt(clock.millis()));
+    private Cancellation send(SignedInUser who, CertifiedBatch batch, IndexRanges ranges) {
+        CancelStatement cancel = new CancelStatement(
+                new EventGoods.Loose(List.of(new BatchItems(batch.ref(), ranges))),
+                EventDetails.none().withAt(clock.millis()));
         long row = outbox.add(who.organisation(), batch.brand(), "cancel", who, List.of(cancel));
         return new Waiting(row, ranges.count());
     }

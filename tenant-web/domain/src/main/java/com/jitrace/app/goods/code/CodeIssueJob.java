@@ -14,7 +14,7 @@ import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
 import com.jitrace.app.sync.readmodel.RightsQueries;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Issue;
+import com.jitrace.chain.entry.IssueCodesStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -114,7 +114,7 @@ public class CodeIssueJob implements JobHandler {
         CodeBatch batch = codeBatchRepository.find(ref).orElseThrow();
         CertifiedLicence licence = rightsQueries.findLicence(batch.licenceId()).orElseThrow();
         codeTreeRepository.insert(new CommitmentTreeNodes(ref, tree));
-        Issue issue = new Issue(
+        IssueCodesStatement issue = new IssueCodesStatement(
                 ref,
                 licence.brand(),
                 batch.count(),
@@ -129,7 +129,8 @@ public class CodeIssueJob implements JobHandler {
      * Completes a batch that the chain has and a restored database lacks; repeatable. False if its codes cannot be found, because an earlier release
      * gave it a random key.
      */
-    public boolean recover(OrganisationId brand, CertifiedDecisionQueries.Certified certified, Issue issue) {
+    public boolean recover(
+            OrganisationId brand, CertifiedDecisionQueries.Certified certified, IssueCodesStatement issue) {
         Optional<CodeBatch> found = databases.inTransaction(
                 brand,
                 () -> codeBatchRepository.find(issue.batch()).or(() -> withDerivedKey(brand, issue, certified.time())));
@@ -151,7 +152,7 @@ public class CodeIssueJob implements JobHandler {
                 });
     }
 
-    private Optional<CodeBatch> withDerivedKey(OrganisationId brand, Issue issue, long time) {
+    private Optional<CodeBatch> withDerivedKey(OrganisationId brand, IssueCodesStatement issue, long time) {
         byte[] key = keyring.derived(brand).batchKey(issue.batch());
         return productRepository
                 .find(issue.product())

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.code;
 
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.LogTree;
+import com.jitrace.chain.merkle.MerkleLogTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -36,7 +36,8 @@ public final class CommitmentTree {
         byte[] above = new byte[(nodes + 1) / 2 * Hash.BYTES];
         for (int node = 0; node < nodes; node += 2) {
             Hash left = Hash.at(below, node * Hash.BYTES);
-            Hash parent = node + 1 < nodes ? LogTree.nodeHash(left, Hash.at(below, (node + 1) * Hash.BYTES)) : left;
+            Hash parent =
+                    node + 1 < nodes ? MerkleLogTree.nodeHash(left, Hash.at(below, (node + 1) * Hash.BYTES)) : left;
             parent.copyTo(above, node / 2 * Hash.BYTES);
         }
         return above;
@@ -72,7 +73,7 @@ public final class CommitmentTree {
     /** The root of one chunk. */
     public static Hash chunk(int chunk, int count, IntFunction<byte[]> commitments) {
         int first = chunk * CHUNK;
-        return LogTree.rootOfHashes(leaves(first, Math.min(first + CHUNK, count), commitments));
+        return MerkleLogTree.rootOfHashes(leaves(first, Math.min(first + CHUNK, count), commitments));
     }
 
     public static CommitmentTree read(int count, byte[] stored) {
@@ -97,7 +98,7 @@ public final class CommitmentTree {
         int chunk = index / CHUNK;
         int first = chunk * CHUNK;
         List<Hash> path = new ArrayList<>(
-                LogTree.inclusion(leaves(first, Math.min(first + CHUNK, count), commitments), index - first));
+                MerkleLogTree.inclusion(leaves(first, Math.min(first + CHUNK, count), commitments), index - first));
         int node = chunk;
         for (byte[] level : levels) {
             int neighbour = (node ^ 1) * Hash.BYTES;
@@ -112,7 +113,7 @@ public final class CommitmentTree {
     private static List<Hash> leaves(int first, int end, IntFunction<byte[]> commitments) {
         List<Hash> leaves = new ArrayList<>(CHUNK);
         for (int i = first; i < end; i++) {
-            leaves.add(LogTree.leafHash(commitments.apply(i)));
+            leaves.add(MerkleLogTree.leafHash(commitments.apply(i)));
         }
         return leaves;
     }

@@ -139,7 +139,8 @@ public class ElectronicLabelFinder {
     private Optional<Edition> edition(
             OrganisationId brand, Product product, ProductDataVersion past, List<Locale> wanted) {
         List<PackItemView> items = databases.readOnly(
-                brand, () -> packItemContextFactory.ofProduct(product.id(), product.gtin(), past.sheet(), clock.instant()));
+                brand,
+                () -> packItemContextFactory.ofProduct(product.id(), product.gtin(), past.sheet(), clock.instant()));
         List<Optional<List<PackPageSection>>> answers = items.stream()
                 .map(item -> packCaller.electronicLabel(
                         item.translatedBy(values -> brandPhraseRepository.of(brand, values)), wanted))

@@ -65,7 +65,8 @@ public class ProductLabelTextReader {
     private List<PackItemView> items(OrganisationId brand, String gtin) {
         Optional<Product> product = productCatalogue.withGtin(brand, gtin);
         return product.map(known -> databases.readOnly(
-                        brand, () -> packItemContextFactory.ofProduct(known.id(), gtin, known.sheet(), clock.instant())))
+                        brand,
+                        () -> packItemContextFactory.ofProduct(known.id(), gtin, known.sheet(), clock.instant())))
                 .orElse(List.of());
     }
 }

@@ -1,13 +1,13 @@
 package com.jitrace.app.goods.custody;
 
+import com.jitrace.app.goods.expected.ItemValueMap;
 import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.expected.PendingGoodsState.UnitState;
-import com.jitrace.app.goods.expected.ItemValueMap;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.MovementBlockReason;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.BatchItems;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +49,7 @@ public final class CustodyCheck {
     }
 
     /** The obstacles for an act with these items; equal ones of neighbouring items are joined. */
-    public List<BlockedGoods> items(Act act, List<BatchItems> items, String unit) {
+    public List<BlockedGoods> items(AuthorisedAct act, List<BatchItems> items, String unit) {
         return items(items, state -> found(act, state, unit));
     }
 
@@ -110,7 +110,7 @@ public final class CustodyCheck {
      *
      * @param mayUnpack whether the author may take a case off its pallet
      */
-    public Optional<BlockedGoods> unit(Act act, String id, String from, BooleanSupplier mayUnpack) {
+    public Optional<BlockedGoods> unit(AuthorisedAct act, String id, String from, BooleanSupplier mayUnpack) {
         return goods.unit(id)
                 .filter(UnitState::sure)
                 .flatMap(unit -> switch (act) {
@@ -136,15 +136,15 @@ public final class CustodyCheck {
     }
 
     /** The obstacle for packing into a unit or taking goods out of it; a new unit has none. */
-    public Optional<BlockedGoods> around(Act act, String id) {
-        Optional<UnitState> holder = act == Act.UNPACK ? goods.topmost(id) : goods.unit(id);
+    public Optional<BlockedGoods> around(AuthorisedAct act, String id) {
+        Optional<UnitState> holder = act == AuthorisedAct.UNPACK ? goods.topmost(id) : goods.unit(id);
         return holder.filter(UnitState::sure)
                 .flatMap(unit ->
                         unit.isTopmost() ? inHand(unit.custody()) : Found.of(MovementBlockReason.PACKED, unit.inside()))
                 .map(found -> BlockedGoods.of(found.why(), ItemRangeOrUnit.unit(id), found.other()));
     }
 
-    private Optional<Found> found(Act act, ItemState state, String unit) {
+    private Optional<Found> found(AuthorisedAct act, ItemState state, String unit) {
         if (state.status().equals(PendingGoodsState.UNSURE)) {
             return NOTHING;
         }

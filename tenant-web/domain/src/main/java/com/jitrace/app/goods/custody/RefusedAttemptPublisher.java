@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -41,7 +41,7 @@ public class RefusedAttemptPublisher {
     }
 
     /** Notes the goods of those refusals that say they are somewhere else. */
-    public void note(OrganisationId self, Act act, String place, Collection<MovementRefusal> refusals) {
+    public void note(OrganisationId self, AuthorisedAct act, String place, Collection<MovementRefusal> refusals) {
         List<ItemRangeOrUnit> goods = refusals.stream()
                 .flatMap(refusal -> refusal.code().equals("capture.unknown-unit")
                         ? Stream.of(ItemRangeOrUnit.unit(refusal.subject()))
@@ -63,7 +63,7 @@ public class RefusedAttemptPublisher {
     }
 
     /** @param unknown texts that named nothing; only the numbers of units among them are noted */
-    public void note(OrganisationId self, Act act, String place, ItemSet items, List<String> unknown) {
+    public void note(OrganisationId self, AuthorisedAct act, String place, ItemSet items, List<String> unknown) {
         AttemptRefusedEvent attempt = new AttemptRefusedEvent(
                 act.written(),
                 place,

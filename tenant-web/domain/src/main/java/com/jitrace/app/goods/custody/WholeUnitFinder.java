@@ -1,13 +1,13 @@
 package com.jitrace.app.goods.custody;
 
-import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.expected.ItemValueMap;
+import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.EventGoods;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,7 +26,7 @@ import java.util.TreeMap;
 public final class WholeUnitFinder {
 
     private final PendingGoodsState goods;
-    private final Act act;
+    private final AuthorisedAct act;
 
     /** By unit: how many of the items directly in it are named, and the shares that name any in it or deeper. */
     private final Map<String, Integer> named = new TreeMap<>();
@@ -40,7 +40,7 @@ public final class WholeUnitFinder {
      * @param goods read with the neighbours of these items
      * @param shares all that move together; no item is in two of them
      */
-    public WholeUnitFinder(PendingGoodsState goods, Act act, List<SelectionBrandShare> shares) {
+    public WholeUnitFinder(PendingGoodsState goods, AuthorisedAct act, List<SelectionBrandShare> shares) {
         this.goods = goods;
         this.act = act;
         for (SelectionBrandShare share : goods.isReliable() ? shares : List.<SelectionBrandShare>of()) {
@@ -87,8 +87,8 @@ public final class WholeUnitFinder {
     }
 
     private SelectionBrandShare share(String unit) {
-        return SelectionBrandShare.together(Goods.unit(unit), Objects.requireNonNull(naming.get(unit)))
-                .of(Goods.unit(unit), ItemListJoiner.count(goods.contents(unit)));
+        return SelectionBrandShare.together(EventGoods.unit(unit), Objects.requireNonNull(naming.get(unit)))
+                .of(EventGoods.unit(unit), ItemListJoiner.count(goods.contents(unit)));
     }
 
     /** The outermost unit that moves with the items of this one. Only a brand's shipment takes a case off its pallet unasked. */
@@ -96,7 +96,7 @@ public final class WholeUnitFinder {
         if (!named.containsKey(unit)) {
             return Optional.empty();
         }
-        boolean offPallet = act == Act.SHIP
+        boolean offPallet = act == AuthorisedAct.SHIP
                 && Objects.requireNonNull(naming.get(unit)).getFirst().own();
         return goods.outwards(unit).reversed().stream()
                 .filter(one -> widened.contains(one)

@@ -21,7 +21,8 @@ public class DeliveryDiscrepancy {
     @SuppressWarnings("NullAway.Init")
     protected DeliveryDiscrepancy() {}
 
-    DeliveryDiscrepancy(String id, DeliveryComparison.Difference difference, String decided, String createdBy, long createdAt) {
+    DeliveryDiscrepancy(
+            String id, DeliveryComparison.Difference difference, String decided, String createdBy, long createdAt) {
         this.id = id;
         this.kind = difference.kind().name();
         this.subject = difference.subject();

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.delivery;
 
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -18,8 +18,8 @@ public enum DeliveryDiscrepancyDecision {
     WRITE_OFF;
 
     /** The entry for pieces that are written off: missing pieces are cancelled, since their codes may appear anywhere; damaged ones are destroyed. */
-    static Act writeOffAct(DeliveryReport.Subject subject) {
-        return subject.kind() == DeliveryReport.Kind.MISSING ? Act.CANCEL : Act.DESTROY;
+    static AuthorisedAct writeOffAct(DeliveryReport.Subject subject) {
+        return subject.kind() == DeliveryReport.Kind.MISSING ? AuthorisedAct.CANCEL : AuthorisedAct.DESTROY;
     }
 
     /** The possible decisions of one side about pieces in this state. */

@@ -120,7 +120,8 @@ public class DeliverySettlementService {
         if (pieces.isEmpty()) {
             return new NotSettled("delivery.not-now");
         }
-        List<DiscrepancySettlementPlanner.Move> planned = discrepancySettlementPlanner.plan(self, found.get(), pieces, decision);
+        List<DiscrepancySettlementPlanner.Move> planned =
+                discrepancySettlementPlanner.plan(self, found.get(), pieces, decision);
         Optional<MovementRefusal> refusal = discrepancySettlementPlanner.movements(self, planned, where).stream()
                 .flatMap(movement -> rules.firstRefusals(self, movement).stream())
                 .findFirst();
@@ -133,7 +134,10 @@ public class DeliverySettlementService {
 
     /** @param refusal of a rule; it does not count when the other side is asked instead, because nothing moves then */
     private Settlement settle(
-            SignedInUser who, Choice choice, List<DiscrepancySettlementPlanner.Move> planned, Optional<MovementRefusal> refusal) {
+            SignedInUser who,
+            Choice choice,
+            List<DiscrepancySettlementPlanner.Move> planned,
+            Optional<MovementRefusal> refusal) {
         DeliveryReport report = deliveryReportRepository.find(choice.id()).orElseThrow();
         int items = choice.pieces().count();
         if (choice.decision() == DeliveryDiscrepancyDecision.KEEP) {

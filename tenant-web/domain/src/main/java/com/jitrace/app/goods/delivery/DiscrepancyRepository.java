@@ -21,7 +21,8 @@ class DiscrepancyRepository {
     }
 
     List<DeliveryDiscrepancy> list(int offset, int rowsMax) {
-        return session.createQuery("from DeliveryDiscrepancy d order by d.createdAt desc, d.id", DeliveryDiscrepancy.class)
+        return session.createQuery(
+                        "from DeliveryDiscrepancy d order by d.createdAt desc, d.id", DeliveryDiscrepancy.class)
                 .setFirstResult(offset)
                 .setMaxResults(rowsMax)
                 .list();

@@ -18,16 +18,16 @@ import com.jitrace.app.sync.readmodel.MovementStepQueries;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
-import com.jitrace.chain.entry.Act;
-import com.jitrace.chain.entry.Cancel;
-import com.jitrace.chain.entry.Correct;
-import com.jitrace.chain.entry.Destroy;
-import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.CancelStatement;
+import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.entry.CorrectStatement;
+import com.jitrace.chain.entry.DestroyStatement;
 import com.jitrace.chain.entry.EntryName;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Limits;
-import com.jitrace.chain.entry.Receive;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.ReceiveStatement;
+import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -50,9 +50,9 @@ class DiscrepancySettlementPlanner {
      * @param acts those of its statements
      * @param until the last moment at which the chain accepts it, milliseconds since 1970, UTC
      */
-    record Move(SelectionBrandShare share, List<Act> acts, long until, EventRecorder.StatementFactory kind) {
+    record Move(SelectionBrandShare share, List<AuthorisedAct> acts, long until, EventRecorder.StatementFactory kind) {
         /** The act that the authorisation must allow. */
-        Act act() {
+        AuthorisedAct act() {
             return acts.getFirst();
         }
     }
@@ -114,33 +114,40 @@ class DiscrepancySettlementPlanner {
             return always(
                     share,
                     DeliveryDiscrepancyDecision.writeOffAct(report.subject()),
-                    (goods, details) -> List.of(missing ? new Cancel(goods, details) : new Destroy(goods, details)));
+                    (goods, details) -> List.of(
+                            missing ? new CancelStatement(goods, details) : new DestroyStatement(goods, details)));
         } else if (parcel.shipped().isPresent()) {
             ItemEvent entry = parcel.shipped().get();
             return new Move(
                     share,
-                    List.of(Act.CORRECT),
-                    entry.blockTime() + Limits.CORRECTION_AGE_MILLIS_MAX - ON_THE_WAY_MILLIS,
-                    (one, details) -> List.of(new Correct(one.goods(), EntryName.parse(entry.entry()), details)));
+                    List.of(AuthorisedAct.CORRECT),
+                    entry.blockTime() + ChainLimits.CORRECTION_AGE_MILLIS_MAX - ON_THE_WAY_MILLIS,
+                    (one, details) ->
+                            List.of(new CorrectStatement(one.goods(), EntryName.parse(entry.entry()), details)));
         } else if (decision == DeliveryDiscrepancyDecision.TAKE_BACK) {
-            return always(share, Act.RECEIVE, (goods, details) -> List.of(new Receive(goods, details)));
+            return always(
+                    share, AuthorisedAct.RECEIVE, (goods, details) -> List.of(new ReceiveStatement(goods, details)));
         }
         return parcel.state() == ReportedPieceState.ON_THE_WAY
                 // the pieces never left the sender, so the record is completed with a receipt and a return shipment
                 ? new Move(
                         share,
-                        List.of(Act.RECEIVE, Act.SHIP),
+                        List.of(AuthorisedAct.RECEIVE, AuthorisedAct.SHIP),
                         Long.MAX_VALUE,
-                        (one, details) ->
-                                List.of(new Receive(one.goods(), details), new Ship(one.goods(), sender, details)))
-                : always(share, Act.SHIP, (goods, details) -> List.of(new Ship(goods, sender, details)));
+                        (one, details) -> List.of(
+                                new ReceiveStatement(one.goods(), details),
+                                new ShipStatement(one.goods(), sender, details)))
+                : always(
+                        share,
+                        AuthorisedAct.SHIP,
+                        (goods, details) -> List.of(new ShipStatement(goods, sender, details)));
     }
 
     private interface Statements {
-        List<Statement> of(Goods goods, Details details);
+        List<Statement> of(EventGoods goods, EventDetails details);
     }
 
-    private static Move always(SelectionBrandShare share, Act act, Statements statements) {
+    private static Move always(SelectionBrandShare share, AuthorisedAct act, Statements statements) {
         return new Move(share, List.of(act), Long.MAX_VALUE, (one, details) -> statements.of(one.goods(), details));
     }
 
@@ -206,7 +213,7 @@ class DiscrepancySettlementPlanner {
 
     /** Whether a shipment is corrected. When it is too late for that, only the receiver can return the goods. */
     static boolean areCorrections(List<Move> moves) {
-        return moves.stream().anyMatch(move -> move.act() == Act.CORRECT);
+        return moves.stream().anyMatch(move -> move.act() == AuthorisedAct.CORRECT);
     }
 
     /** Whether the validators will accept all entries, as far as this organisation knows. */

@@ -12,7 +12,7 @@ import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -69,7 +69,7 @@ class IncomingPieceFinder {
                 .map(DeliveryComparison.Difference::subject)
                 .toList();
         refusedAttemptPublisher.note(
-                self, Act.RECEIVE, where.map(PlaceInput::region).orElse(""), comparison.surplus(), unknown);
+                self, AuthorisedAct.RECEIVE, where.map(PlaceInput::region).orElse(""), comparison.surplus(), unknown);
     }
 
     List<DeliveryReceiptPlan.Coming> of(OrganisationId self) {

@@ -11,8 +11,8 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.Act;
-import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.EventGoods;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -65,7 +65,7 @@ class PieceGrouper {
                             .findParty(self, id, PartyScope.NOT_DECLINED)
                             .orElseThrow(),
                     id.equals(self),
-                    new Goods.Loose(some.items()),
+                    new EventGoods.Loose(some.items()),
                     Set.copyOf(products.getOrDefault(brand, Set.of())),
                     some.count()));
         });
@@ -73,7 +73,7 @@ class PieceGrouper {
     }
 
     /** Whether a valid authorisation covers this act; a brand needs none for its own goods. */
-    boolean mayRecord(SelectionBrandShare share, Act act, Optional<PlaceInput> where) {
+    boolean mayRecord(SelectionBrandShare share, AuthorisedAct act, Optional<PlaceInput> where) {
         if (share.own()) {
             return true;
         }

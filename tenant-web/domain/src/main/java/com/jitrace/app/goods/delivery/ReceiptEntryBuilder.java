@@ -12,9 +12,9 @@ import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.chain.entry.Act;
-import com.jitrace.chain.entry.Observe;
-import com.jitrace.chain.entry.Receive;
+import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.ObserveStatement;
+import com.jitrace.chain.entry.ReceiveStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -62,15 +62,17 @@ class ReceiptEntryBuilder {
         return goods.arriving().isEmpty()
                 ? List.of()
                 : rules.firstRefusals(
-                        self, Movement.of(Movement.Procedure.COUNTED_RECEIPT, Act.RECEIVE, where, goods.arriving()));
+                        self,
+                        Movement.of(
+                                Movement.Procedure.COUNTED_RECEIPT, AuthorisedAct.RECEIVE, where, goods.arriving()));
     }
 
     RecordingResult receive(SignedInUser who, Optional<PlaceInput> where, Counted goods) {
         return eventRecorder.write(
                 who,
-                eventRecorder.now(Act.RECEIVE, where),
+                eventRecorder.now(AuthorisedAct.RECEIVE, where),
                 goods.arriving(),
-                (share, details) -> List.of(new Receive(share.goods(), details)));
+                (share, details) -> List.of(new ReceiveStatement(share.goods(), details)));
     }
 
     /** Returns the rows of the outbox. */
@@ -81,7 +83,7 @@ class ReceiptEntryBuilder {
     /** Marks the pieces as far as the authorisation allows it, and returns the rows of the outbox. */
     List<Long> observeDamage(SignedInUser who, Optional<PlaceInput> where, Counted goods) {
         List<SelectionBrandShare> marked = goods.damaged().stream()
-                .filter(share -> pieceGrouper.mayRecord(share, Act.OBSERVE, where))
+                .filter(share -> pieceGrouper.mayRecord(share, AuthorisedAct.OBSERVE, where))
                 .toList();
         return observe(who, where, marked, DAMAGED);
     }
@@ -90,9 +92,9 @@ class ReceiptEntryBuilder {
             SignedInUser who, Optional<PlaceInput> where, List<SelectionBrandShare> goods, String kind) {
         RecordingResult observed = eventRecorder.write(
                 who,
-                eventRecorder.now(Act.OBSERVE, where),
+                eventRecorder.now(AuthorisedAct.OBSERVE, where),
                 goods,
-                (share, details) -> List.of(new Observe(share.goods(), kind, details)));
+                (share, details) -> List.of(new ObserveStatement(share.goods(), kind, details)));
         return observed instanceof RecordingResult.Waiting waiting ? waiting.outboxIds() : List.of();
     }
 }

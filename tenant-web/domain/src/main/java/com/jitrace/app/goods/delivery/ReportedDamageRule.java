@@ -7,7 +7,7 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -35,8 +35,8 @@ class ReportedDamageRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, Act act) {
-        return act == Act.SELL;
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
+        return act == AuthorisedAct.SELL;
     }
 
     @Override

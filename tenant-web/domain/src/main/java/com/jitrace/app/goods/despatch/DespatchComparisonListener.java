@@ -102,7 +102,8 @@ class DespatchComparisonListener implements DomainEventListener {
                                 });
                     } else {
                         databases.inTransaction(partner.organisation(), () -> {
-                            eventPublisher.publish(new DespatchChangedEvent(despatch.id(), "receiver " + changed.cause()));
+                            eventPublisher.publish(
+                                    new DespatchChangedEvent(despatch.id(), "receiver " + changed.cause()));
                             return true;
                         });
                     }

@@ -13,8 +13,8 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.text.SpellingNormaliser;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.ShipStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -95,7 +95,7 @@ public class DespatchRecorder {
     }
 
     /** @param advices by the goods of the statements that have one */
-    public void note(RecordingResult recorded, Map<Goods, Addressed> advices) {
+    public void note(RecordingResult recorded, Map<EventGoods, Addressed> advices) {
         if (advices.isEmpty() || !(recorded instanceof RecordingResult.Waiting waiting)) {
             return;
         }
@@ -103,7 +103,8 @@ public class DespatchRecorder {
         List<List<?>> rows = new ArrayList<>();
         outboxRepository.statements(waiting.outboxIds()).forEach((submission, statements) -> {
             for (int index = 0; index < statements.size(); index++) {
-                Addressed addressed = statements.get(index) instanceof Ship ship ? advices.get(ship.goods()) : null;
+                Addressed addressed =
+                        statements.get(index) instanceof ShipStatement ship ? advices.get(ship.goods()) : null;
                 if (addressed != null) {
                     rows.add(List.of(addressed.id(), addressed.advice().order(), submission, index));
                 }

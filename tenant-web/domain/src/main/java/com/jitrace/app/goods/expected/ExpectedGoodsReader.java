@@ -8,10 +8,10 @@ import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Pack;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Sell;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.SellStatement;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -160,22 +160,22 @@ public class ExpectedGoodsReader {
     private static Map<String, List<String>> pendingPackings(List<Outbox.OnTheWay> pending) {
         return pending.stream()
                 .flatMap(decision -> decision.statements().stream())
-                .filter(Pack.class::isInstance)
-                .map(Pack.class::cast)
+                .filter(PackStatement.class::isInstance)
+                .map(PackStatement.class::cast)
                 .collect(Collectors.groupingBy(
-                        Pack::unit,
+                        PackStatement::unit,
                         Collectors.flatMapping(pack -> pack.contents().units().stream(), Collectors.toList())));
     }
 
     /** Busy tills have thousands of scattered items on their way, and applying each would cost more than the rest of a request. */
     private static boolean sellsOnlyOthers(Statement statement, List<BatchItems> items) {
-        return statement instanceof Sell sale
-                && sale.goods() instanceof Goods.Loose sold
+        return statement instanceof SellStatement sale
+                && sale.goods() instanceof EventGoods.Loose sold
                 && sold.items().stream().noneMatch(some -> items.stream().anyMatch(asked -> overlap(some, asked)));
     }
 
     private static boolean overlap(BatchItems some, BatchItems others) {
-        Comparator<Ranges.Range> apart =
+        Comparator<IndexRanges.Range> apart =
                 (one, other) -> one.last() < other.first() ? -1 : one.first() > other.last() ? 1 : 0;
         return some.batch().equals(others.batch())
                 && some.ranges().ranges().stream()

@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.expected;
 
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Limits;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.entry.IndexRanges;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,7 +20,7 @@ public final class ItemListJoiner {
 
     /** Each item once, ascending, with neighbours in one range. */
     public static List<BatchItems> joined(Stream<BatchItems> items) {
-        Map<String, List<Ranges.Range>> byBatch = new TreeMap<>();
+        Map<String, List<IndexRanges.Range>> byBatch = new TreeMap<>();
         items.forEach(some -> byBatch.computeIfAbsent(some.batch(), first -> new ArrayList<>())
                 .addAll(some.ranges().ranges()));
         return byBatch.entrySet().stream()
@@ -28,18 +28,18 @@ public final class ItemListJoiner {
                 .toList();
     }
 
-    private static Ranges merged(List<Ranges.Range> ranges) {
-        ranges.sort(Comparator.comparingInt(Ranges.Range::first));
-        List<Ranges.Range> merged = new ArrayList<>();
-        for (Ranges.Range range : ranges) {
+    private static IndexRanges merged(List<IndexRanges.Range> ranges) {
+        ranges.sort(Comparator.comparingInt(IndexRanges.Range::first));
+        List<IndexRanges.Range> merged = new ArrayList<>();
+        for (IndexRanges.Range range : ranges) {
             if (merged.isEmpty() || merged.getLast().last() + 1 < range.first()) {
                 merged.add(range);
             } else {
-                Ranges.Range before = merged.removeLast();
-                merged.add(new Ranges.Range(before.first(), Math.max(before.last(), range.last())));
+                IndexRanges.Range before = merged.removeLast();
+                merged.add(new IndexRanges.Range(before.first(), Math.max(before.last(), range.last())));
             }
         }
-        return new Ranges(merged);
+        return new IndexRanges(merged);
     }
 
     public static int count(List<BatchItems> items) {
@@ -52,20 +52,20 @@ public final class ItemListJoiner {
 
     /** Divides joined items so that one entry can name each portion. */
     public static List<List<BatchItems>> portions(List<BatchItems> items) {
-        if (ranges(items) <= PORTION_RANGES_MAX && count(items) <= Limits.ENTRY_ITEMS_MAX) {
+        if (ranges(items) <= PORTION_RANGES_MAX && count(items) <= ChainLimits.ENTRY_ITEMS_MAX) {
             return items.isEmpty() ? List.of() : List.of(items);
         }
         List<List<BatchItems>> portions = new ArrayList<>();
         int room = 0;
         for (BatchItems some : items) {
-            for (Ranges.Range range : some.ranges().ranges()) {
+            for (IndexRanges.Range range : some.ranges().ranges()) {
                 for (int first = range.first(); first <= range.last(); ) {
                     if (room == 0 || portions.getLast().size() == PORTION_RANGES_MAX) {
                         portions.add(new ArrayList<>());
-                        room = Limits.ENTRY_ITEMS_MAX;
+                        room = ChainLimits.ENTRY_ITEMS_MAX;
                     }
                     int taken = Math.min(room, range.last() - first + 1);
-                    portions.getLast().add(new BatchItems(some.batch(), Ranges.of(first, first + taken - 1)));
+                    portions.getLast().add(new BatchItems(some.batch(), IndexRanges.of(first, first + taken - 1)));
                     room -= taken;
                     first += taken;
                 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.expected;
 
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.IndexRanges;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -19,7 +19,7 @@ public final class ItemValueMap<T> {
     /** Items first…last of a batch, which have one value. */
     public record Part<T>(String ref, int first, int last, T value) {
         public BatchItems items() {
-            return new BatchItems(ref, Ranges.of(first, last));
+            return new BatchItems(ref, IndexRanges.of(first, last));
         }
 
         public int count() {

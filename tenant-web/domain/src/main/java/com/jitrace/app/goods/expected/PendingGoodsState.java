@@ -2,23 +2,23 @@ package com.jitrace.app.goods.expected;
 
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.chain.entry.AssignLot;
+import com.jitrace.chain.entry.AssemblyStatement;
+import com.jitrace.chain.entry.AssignLotStatement;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Building;
-import com.jitrace.chain.entry.Cancel;
-import com.jitrace.chain.entry.Correct;
-import com.jitrace.chain.entry.Destroy;
-import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.CancelStatement;
+import com.jitrace.chain.entry.CorrectStatement;
+import com.jitrace.chain.entry.DestroyStatement;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.ItemName;
-import com.jitrace.chain.entry.Movement;
-import com.jitrace.chain.entry.Observe;
-import com.jitrace.chain.entry.Ownership;
-import com.jitrace.chain.entry.Pack;
-import com.jitrace.chain.entry.Packing;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Receive;
-import com.jitrace.chain.entry.Sell;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.MovementStatement;
+import com.jitrace.chain.entry.ObserveStatement;
+import com.jitrace.chain.entry.OwnershipStatement;
+import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackingStatement;
+import com.jitrace.chain.entry.ReceiveStatement;
+import com.jitrace.chain.entry.SellStatement;
+import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -68,7 +68,7 @@ public final class PendingGoodsState {
         for (ItemStateRun run : runs) {
             states.put(ref, run.first(), run.last(), run.state());
             if (!run.state().unit().isEmpty()) {
-                itemsOnceIn(run.state().unit()).add(new BatchItems(ref, Ranges.of(run.first(), run.last())));
+                itemsOnceIn(run.state().unit()).add(new BatchItems(ref, IndexRanges.of(run.first(), run.last())));
             }
         }
     }
@@ -158,68 +158,68 @@ public final class PendingGoodsState {
 
     /** Applies one more uncertified step. */
     public void expect(String author, Statement step) {
-        if (step instanceof Movement movement) {
+        if (step instanceof MovementStatement movement) {
             move(author, movement);
-        } else if (step instanceof Packing packing) {
+        } else if (step instanceof PackingStatement packing) {
             pack(author, packing);
-        } else if (step instanceof Building building) {
+        } else if (step instanceof AssemblyStatement building) {
             states.change(building.parts().items(), state -> state.withStatus(UNSURE));
             unsure(building.item());
-        } else if (step instanceof Ownership owner) {
+        } else if (step instanceof OwnershipStatement owner) {
             unsure(owner.item());
         }
     }
 
     private void unsure(ItemName item) {
         states.change(
-                List.of(new BatchItems(item.batch(), Ranges.of(item.index(), item.index()))),
+                List.of(new BatchItems(item.batch(), IndexRanges.of(item.index(), item.index()))),
                 state -> state.withStatus(UNSURE));
     }
 
-    private void move(String author, Movement movement) {
-        if (movement.goods() instanceof Goods.Loose loose) {
+    private void move(String author, MovementStatement movement) {
+        if (movement.goods() instanceof EventGoods.Loose loose) {
             states.change(loose.items(), state -> after(author, movement, state));
             return;
         }
-        String id = ((Goods.OfUnit) movement.goods()).unit();
+        String id = ((EventGoods.OfUnit) movement.goods()).unit();
         unit(id).ifPresent(unit -> units.put(id, Optional.of(after(author, movement, unit))));
     }
 
-    private static UnitState after(String author, Movement movement, UnitState unit) {
-        if (movement instanceof Ship ship) {
+    private static UnitState after(String author, MovementStatement movement, UnitState unit) {
+        if (movement instanceof ShipStatement ship) {
             return new UnitState(held(unit.custody().custodian(), ship.to()), unit.inside(), unit.sure());
-        } else if (movement instanceof Receive) {
+        } else if (movement instanceof ReceiveStatement) {
             return new UnitState(held(author, ""), unit.inside(), unit.sure());
         }
-        return new UnitState(unit.custody(), unit.inside(), unit.sure() && movement instanceof Observe);
+        return new UnitState(unit.custody(), unit.inside(), unit.sure() && movement instanceof ObserveStatement);
     }
 
-    private static ItemState after(String author, Movement movement, ItemState state) {
-        if (movement instanceof Observe || movement instanceof AssignLot) {
+    private static ItemState after(String author, MovementStatement movement, ItemState state) {
+        if (movement instanceof ObserveStatement || movement instanceof AssignLotStatement) {
             return state;
-        } else if (movement instanceof Correct) {
+        } else if (movement instanceof CorrectStatement) {
             return state.withStatus(UNSURE);
-        } else if (movement instanceof Ship ship) {
+        } else if (movement instanceof ShipStatement ship) {
             return state.withStatus(ItemState.RELEASED)
                     .withCustody(held(ship.from().orElse(author), ship.to()))
                     .withUnit("");
-        } else if (movement instanceof Sell) {
+        } else if (movement instanceof SellStatement) {
             return state.withStatus(ItemState.SOLD)
                     .withCustody(held(author, ""))
                     .withUnit("");
-        } else if (movement instanceof Cancel) {
+        } else if (movement instanceof CancelStatement) {
             return state.withStatus(ItemState.CANCELLED).withUnit("");
-        } else if (movement instanceof Destroy) {
+        } else if (movement instanceof DestroyStatement) {
             return state.withStatus(ItemState.DESTROYED).withUnit("");
         }
         return state.withStatus(ItemState.RELEASED).withCustody(held(author, ""));
     }
 
-    private void pack(String author, Packing packing) {
-        if (packing instanceof Pack && unit(packing.unit()).isEmpty()) {
+    private void pack(String author, PackingStatement packing) {
+        if (packing instanceof PackStatement && unit(packing.unit()).isEmpty()) {
             units.put(packing.unit(), Optional.of(new UnitState(held(author, ""), "", true)));
         }
-        boolean in = packing instanceof Pack;
+        boolean in = packing instanceof PackStatement;
         ItemState.Custody around =
                 topmost(packing.unit()).map(UnitState::custody).orElse(held(author, ""));
         states.change(

@@ -5,9 +5,9 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
-import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.movement.step.ImportableAct;
 import com.jitrace.app.goods.movement.step.MovementStep;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.SelectedItems;
@@ -16,11 +16,11 @@ import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.table.RowStatus;
-import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.text.LocalisableMessage;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -125,11 +125,12 @@ final class MovementImportCheck {
             check.progress(at);
             FieldRow row = rows.get(at);
             Optional<GoodsSelection.Found> goods = goods(row, labels.get(at), located);
-            Optional<PlaceInput> where = placeAndTime.where(row, act.act() == Act.SELL);
+            Optional<PlaceInput> where = placeAndTime.where(row, act.act() == AuthorisedAct.SELL);
             Optional<Long> time = placeAndTime.at(row);
             StepAction action = action(row, labels.get(at), goods);
             if (!check.hasFault(row.line())) {
-                steps.add(new MovementStep(row.line(), action, goods.orElseThrow(), where, time, PackValueColumns.in(row)));
+                steps.add(new MovementStep(
+                        row.line(), action, goods.orElseThrow(), where, time, PackValueColumns.in(row)));
             }
         }
         return steps;
@@ -261,7 +262,8 @@ final class MovementImportCheck {
 
     /** An ERP's customer can be the dealer's customer. */
     private Optional<String> dealer(FieldRow row, GoodsSelection.Found goods) {
-        Optional<String> party = dealerColumn.flatMap(column -> partners.party(goods, ImportTable.cell(row.cells(), column)));
+        Optional<String> party =
+                dealerColumn.flatMap(column -> partners.party(goods, ImportTable.cell(row.cells(), column)));
         if (party.isPresent()) {
             check.noteOnce(LocalisableMessage.of(
                     "table.dealer-taken",
@@ -274,7 +276,9 @@ final class MovementImportCheck {
     /** A shortened number would join different despatches. */
     private String number(FieldRow row, String field) {
         String cell = row.text(field);
-        if (cell.length() <= DespatchAdvice.NUMBER_CHARACTERS_MAX && !ImportTable.isError(cell) && !ImportTable.isShortened(cell)) {
+        if (cell.length() <= DespatchAdvice.NUMBER_CHARACTERS_MAX
+                && !ImportTable.isError(cell)
+                && !ImportTable.isShortened(cell)) {
             return cell;
         }
         check.noteOnce(LocalisableMessage.of("despatch.number-left-out", row.line()));

@@ -6,12 +6,12 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.media.UploadedZip;
 import com.jitrace.app.goods.media.UploadedZipRepository;
-import com.jitrace.app.goods.movement.ValidatedSteps;
 import com.jitrace.app.goods.movement.MovementRoles;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.ValidatedSteps;
 import com.jitrace.app.goods.movement.step.ImportableAct;
 import com.jitrace.app.goods.movement.step.MovementStep;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.recording.GateOnlyProducts;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.VisibleCodeReader;
@@ -24,8 +24,8 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
-import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.ImportTable;
+import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.table.VoidedRowMark;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -173,7 +173,8 @@ public class MovementImporter implements Importer {
                         uploadedZipRepository, unitOfWork, check.options().text(UploadedZip.OPTION)));
         StatedLotValidator stated = new StatedLotValidator(unitOfWork, lotRepository);
         for (MovementStep step : read) {
-            if (step.action() instanceof StepAction.Release release && step.goods() instanceof GoodsSelection.Found found) {
+            if (step.action() instanceof StepAction.Release release
+                    && step.goods() instanceof GoodsSelection.Found found) {
                 stated.add(found.items().getFirst().productId(), release)
                         .ifPresent(fault -> check.fault(fault.withCode(MovementProblem.codeOf(fault.code()))
                                 .inLine(step.row())));

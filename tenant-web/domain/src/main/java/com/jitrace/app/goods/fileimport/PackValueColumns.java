@@ -82,7 +82,8 @@ final class PackValueColumns {
                         .toList();
     }
 
-    private static MovementStep withFiles(MovementStep step, List<String> fields, ImportFileCheck check, UploadedZip archive) {
+    private static MovementStep withFiles(
+            MovementStep step, List<String> fields, ImportFileCheck check, UploadedZip archive) {
         Map<String, String> values = new HashMap<>(step.values());
         for (String field : fields) {
             if (values.containsKey(field)) {

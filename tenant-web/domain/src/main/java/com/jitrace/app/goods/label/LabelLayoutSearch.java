@@ -50,7 +50,8 @@ final class LabelLayoutSearch {
     private final double border;
     private final double margin;
 
-    private LabelLayoutSearch(LabelDesign design, LabelCommonData facts, LabelCompactness fit, LabelTypesetter typesetter) {
+    private LabelLayoutSearch(
+            LabelDesign design, LabelCommonData facts, LabelCompactness fit, LabelTypesetter typesetter) {
         this.fit = fit;
         this.design = design;
         this.facts = facts;

@@ -94,7 +94,8 @@ public class LabelProofService {
                 : proof;
     }
 
-    private LabelPrintCheck proof(LabelDesign design, String product, String gtin, PrintedLot lot, List<String> packLines) {
+    private LabelPrintCheck proof(
+            LabelDesign design, String product, String gtin, PrintedLot lot, List<String> packLines) {
         SignedInUser who = unitOfWork.user();
         return LabelPrintCheck.of(
                 design,

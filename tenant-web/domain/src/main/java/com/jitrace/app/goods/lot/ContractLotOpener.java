@@ -6,8 +6,8 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.PreSubmitDelivery;
 import com.jitrace.app.sync.readmodel.PartQueries;
-import com.jitrace.chain.entry.Lot;
-import com.jitrace.chain.entry.Release;
+import com.jitrace.chain.entry.LotStatement;
+import com.jitrace.chain.entry.ReleaseStatement;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -53,7 +53,7 @@ public class ContractLotOpener implements PreSubmitDelivery {
 
     @Override
     public boolean concerns(Statement statement) {
-        return statement instanceof Release release
+        return statement instanceof ReleaseStatement release
                 && release.lot().isPresent()
                 && release.details().auth().isPresent();
     }
@@ -62,7 +62,7 @@ public class ContractLotOpener implements PreSubmitDelivery {
     public void deliver(OrganisationId from, OrganisationId tenant, List<Statement> statements) {
         Set<String> named = statements.stream()
                 .filter(this::concerns)
-                .flatMap(release -> ((Release) release).lot().stream())
+                .flatMap(release -> ((ReleaseStatement) release).lot().stream())
                 .collect(Collectors.toSet());
         if (!named.isEmpty() && unitOfWork.inDatabaseOf(tenant, () -> isAnyPending(named))) {
             throw new PreSubmitDelivery.TooEarly();
@@ -74,7 +74,7 @@ public class ContractLotOpener implements PreSubmitDelivery {
                 && outbox.allOnTheirWay(List.of(), PENDING_ROWS_MAX)
                         .map(rows -> rows.stream()
                                 .flatMap(row -> row.statements().stream())
-                                .anyMatch(one -> one instanceof Lot lot && named.contains(lot.lot())))
+                                .anyMatch(one -> one instanceof LotStatement lot && named.contains(lot.lot())))
                         .orElse(true);
     }
 }

@@ -8,12 +8,12 @@ import com.jitrace.app.sync.document.CommitmentFactory;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.text.SpellingNormaliser;
-import com.jitrace.chain.entry.AssignLot;
+import com.jitrace.chain.entry.AssignLotStatement;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Lot;
-import com.jitrace.chain.entry.Release;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.LotStatement;
+import com.jitrace.chain.entry.ReleaseStatement;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -40,15 +40,15 @@ public class LotRepository {
      *
      * @param opening the statement that creates it on the chain, if it is new
      */
-    public record Named(String id, Optional<Lot> opening) {
+    public record Named(String id, Optional<LotStatement> opening) {
         /** The statements that release these goods with the lot. */
-        public List<Statement> releasing(Goods goods, Details details) {
-            return opened(new Release(goods, Optional.of(id), details));
+        public List<Statement> releasing(EventGoods goods, EventDetails details) {
+            return opened(new ReleaseStatement(goods, Optional.of(id), details));
         }
 
         /** The statements that give the lot to goods that are released already. */
-        public List<Statement> assigning(Goods goods, Details details) {
-            return opened(new AssignLot(goods, id, details));
+        public List<Statement> assigning(EventGoods goods, EventDetails details) {
+            return opened(new AssignLotStatement(goods, id, details));
         }
 
         private List<Statement> opened(Statement use) {
@@ -83,7 +83,7 @@ public class LotRepository {
         String id = idGenerator.next();
         session.persist(new ProductionLot(id, product, label, clock.millis()));
         String commitment = commitmentFactory.createCommitment(CanonicalJson.EMPTY.with("lot", label));
-        return new Named(id, Optional.of(new Lot(id, product, Optional.of(commitment))));
+        return new Named(id, Optional.of(new LotStatement(id, product, Optional.of(commitment))));
     }
 
     /** The product's lot with this label in any spelling. */

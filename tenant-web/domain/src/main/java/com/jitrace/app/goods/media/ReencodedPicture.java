@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.media;
 
-import com.jitrace.app.limit.NoFreeSlotException;
 import com.jitrace.app.limit.MemoryWorkSlots;
+import com.jitrace.app.limit.NoFreeSlotException;
 import com.twelvemonkeys.imageio.plugins.webp.WebPImageReaderSpi;
 import java.awt.Color;
 import java.awt.Graphics2D;

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.media;
 
-import com.jitrace.app.limit.ReadMemoryBudget;
 import com.jitrace.app.limit.MemoryWorkSlots;
+import com.jitrace.app.limit.ReadMemoryBudget;
 import com.twelvemonkeys.imageio.plugins.webp.WebPImageReaderSpi;
 import java.awt.Transparency;
 import java.awt.color.ColorSpace;

@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.media;
 
 import com.jitrace.app.goods.media.kind.MediaKind;
-import com.jitrace.app.limit.NoFreeSlotException;
 import com.jitrace.app.limit.MemoryWorkSlots;
+import com.jitrace.app.limit.NoFreeSlotException;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;

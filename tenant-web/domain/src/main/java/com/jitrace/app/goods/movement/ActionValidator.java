@@ -7,8 +7,8 @@ import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
-import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.movement.step.LabelLotDateReader;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.MovementBlockReason;
@@ -18,7 +18,7 @@ import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -99,7 +99,7 @@ class ActionValidator {
     private List<MovementRefusal> ofShipment(
             MovementDraft draft, PlannedStep one, StepAction.Ship ship, Map<String, Boolean> openWays) {
         List<String> torn = ship.partialCase() == ShipGoodsCommand.PartialCase.ASK
-                ? new WholeUnitFinder(draft.goods, Act.SHIP, one.goods).opened()
+                ? new WholeUnitFinder(draft.goods, AuthorisedAct.SHIP, one.goods).opened()
                 : List.of();
         if (!torn.isEmpty()) {
             return torn.stream()

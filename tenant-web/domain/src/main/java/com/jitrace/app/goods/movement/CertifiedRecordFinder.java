@@ -11,11 +11,11 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
-import com.jitrace.chain.entry.AssignLot;
+import com.jitrace.chain.entry.AssignLotStatement;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Correct;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Observe;
+import com.jitrace.chain.entry.CorrectStatement;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.ObserveStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -59,8 +59,10 @@ class CertifiedRecordFinder {
         return databases.inTransaction(self, () -> {
             List<CorrectionReversal> all = new ArrayList<>();
             for (int index = 0; index < certified.statements().size(); index++) {
-                if (certified.statements().get(index) instanceof com.jitrace.chain.entry.Movement step
-                        && !(step instanceof Correct || step instanceof Observe || step instanceof AssignLot)) {
+                if (certified.statements().get(index) instanceof com.jitrace.chain.entry.MovementStatement step
+                        && !(step instanceof CorrectStatement
+                                || step instanceof ObserveStatement
+                                || step instanceof AssignLotStatement)) {
                     all.add(CorrectionReversal.of(
                             unitRepository, readModelQueries, certified.entry(index), step.goods()));
                 }
@@ -72,18 +74,18 @@ class CertifiedRecordFinder {
     }
 
     /** One share for each of these goods of the record; none when its party is not known. */
-    List<SelectionBrandShare> shares(OrganisationId self, Outbox.Certified certified, List<Goods> named) {
+    List<SelectionBrandShare> shares(OrganisationId self, Outbox.Certified certified, List<EventGoods> named) {
         return organisationDirectory.partyById(certified.partyId()).stream()
                 .flatMap(party -> named.stream().map(goods -> share(self, party, goods)))
                 .toList();
     }
 
-    private SelectionBrandShare share(OrganisationId self, Party party, Goods goods) {
-        Set<String> refs = goods instanceof Goods.Loose loose
+    private SelectionBrandShare share(OrganisationId self, Party party, EventGoods goods) {
+        Set<String> refs = goods instanceof EventGoods.Loose loose
                 ? loose.items().stream().map(BatchItems::batch).collect(Collectors.toSet())
                 : databases.inTransaction(
                         self,
-                        () -> unitRepository.contents(((Goods.OfUnit) goods).unit()).stream()
+                        () -> unitRepository.contents(((EventGoods.OfUnit) goods).unit()).stream()
                                 .map(row -> row.ref())
                                 .collect(Collectors.toSet()));
         Set<String> products = refs.stream()
@@ -91,7 +93,7 @@ class CertifiedRecordFinder {
                 .flatMap(Optional::stream)
                 .map(IssuedBatch::productId)
                 .collect(Collectors.toSet());
-        int count = goods instanceof Goods.Loose ? (int) goods.touches() : 0;
+        int count = goods instanceof EventGoods.Loose ? (int) goods.touches() : 0;
         return new SelectionBrandShare(party, party.tenant().equals(self), goods, products, count);
     }
 }

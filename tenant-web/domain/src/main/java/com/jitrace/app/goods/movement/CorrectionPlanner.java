@@ -16,10 +16,10 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.UnitRepository;
-import com.jitrace.chain.entry.Act;
-import com.jitrace.chain.entry.Correct;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.CorrectStatement;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -70,7 +70,7 @@ class CorrectionPlanner {
         }
         Outbox.Certified certified = found.get();
         List<CorrectionReversal> reversals = certifiedRecordFinder.reversals(self, certified);
-        List<Goods> goods =
+        List<EventGoods> goods =
                 reversals.stream().flatMap(one -> one.goods().stream()).toList();
         List<SelectionBrandShare> shares = certifiedRecordFinder.shares(self, certified, goods);
         if (shares.isEmpty()) {
@@ -116,7 +116,7 @@ class CorrectionPlanner {
                         .mapToObj(index -> record.entry(index).toString()))
                 .collect(Collectors.toSet());
         return command.submissions().isEmpty()
-                ? step -> step.act().equals(Act.SHIP.written()) && step.happenedAt() <= command.notAfter()
+                ? step -> step.act().equals(AuthorisedAct.SHIP.written()) && step.happenedAt() <= command.notAfter()
                 : step -> entries.contains(step.entry());
     }
 
@@ -125,9 +125,9 @@ class CorrectionPlanner {
             List<CorrectionReversal> reversals,
             List<SelectionBrandShare> shares,
             Optional<PlaceInput> where) {
-        Goods first = shares.getFirst().goods();
+        EventGoods first = shares.getFirst().goods();
         List<MovementRefusal> refusals = rules.firstRefusals(
-                who.organisation(), Movement.of(Movement.Procedure.CORRECTION, Act.CORRECT, where, shares));
+                who.organisation(), Movement.of(Movement.Procedure.CORRECTION, AuthorisedAct.CORRECT, where, shares));
         SelectionBrandShare all = SelectionBrandShare.together(first, shares)
                 .of(
                         first,
@@ -135,16 +135,17 @@ class CorrectionPlanner {
         return MovementPlan.unless(refusals, () -> {
             RecordingResult recorded = eventRecorder.write(
                     who,
-                    eventRecorder.now(Act.CORRECT, where),
+                    eventRecorder.now(AuthorisedAct.CORRECT, where),
                     List.of(all),
                     (share, details) -> statements(reversals, details));
             return recorded instanceof RecordingResult.Waiting waiting ? waiting.without(movedOn(reversals)) : recorded;
         });
     }
 
-    private static List<Statement> statements(List<CorrectionReversal> reversals, Details details) {
+    private static List<Statement> statements(List<CorrectionReversal> reversals, EventDetails details) {
         return reversals.stream()
-                .<Statement>flatMap(one -> one.goods().map(goods -> new Correct(goods, one.entry(), details)).stream())
+                .<Statement>flatMap(
+                        one -> one.goods().map(goods -> new CorrectStatement(goods, one.entry(), details)).stream())
                 .toList();
     }
 

@@ -5,9 +5,9 @@ import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.chain.entry.ChainLimits;
 import com.jitrace.chain.entry.EntryName;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Limits;
+import com.jitrace.chain.entry.EventGoods;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,14 +20,14 @@ import java.util.stream.Collectors;
  * @param pieces the items in these goods
  * @param movedOn the items for which the correction would be a mere remark
  */
-record CorrectionReversal(EntryName entry, Optional<Goods> goods, ItemSet pieces, ItemSet movedOn) {
+record CorrectionReversal(EntryName entry, Optional<EventGoods> goods, ItemSet pieces, ItemSet movedOn) {
     static CorrectionReversal of(
-            UnitRepository unitRepository, ReadModelQueries readModelQueries, EntryName entry, Goods named) {
+            UnitRepository unitRepository, ReadModelQueries readModelQueries, EntryName entry, EventGoods named) {
         List<ItemEvent> steps = readModelQueries.stepsOf(entry.toString());
         ItemSet all = ItemSet.of(steps.stream()
                 .map(step -> new ItemSet.Stretch(step.ref(), span(step)))
                 .toList());
-        if (named instanceof Goods.OfUnit unit) {
+        if (named instanceof EventGoods.OfUnit unit) {
             boolean moved = !steps.isEmpty()
                     && unitRepository
                             .find(unit.unit())
@@ -46,7 +46,7 @@ record CorrectionReversal(EntryName entry, Optional<Goods> goods, ItemSet pieces
                         .toList())
                 .and(all);
         return new CorrectionReversal(
-                        entry, Optional.of(named), ItemSet.ofItems(((Goods.Loose) named).items()), ItemSet.NONE)
+                        entry, Optional.of(named), ItemSet.ofItems(((EventGoods.Loose) named).items()), ItemSet.NONE)
                 .without(movedOn);
     }
 
@@ -60,12 +60,12 @@ record CorrectionReversal(EntryName entry, Optional<Goods> goods, ItemSet pieces
         ItemSet left = pieces.without(others);
         if (out.isEmpty()) {
             return this;
-        } else if (left.isEmpty() || goods.orElseThrow() instanceof Goods.OfUnit) {
+        } else if (left.isEmpty() || goods.orElseThrow() instanceof EventGoods.OfUnit) {
             return new CorrectionReversal(entry, Optional.empty(), ItemSet.NONE, movedOn.or(pieces));
         }
-        boolean fits = left.stretches().size() <= Limits.ENTRY_RANGES_MAX;
+        boolean fits = left.stretches().size() <= ChainLimits.ENTRY_RANGES_MAX;
         return new CorrectionReversal(
-                entry, fits ? Optional.of(new Goods.Loose(left.items())) : goods, left, movedOn.or(out));
+                entry, fits ? Optional.of(new EventGoods.Loose(left.items())) : goods, left, movedOn.or(out));
     }
 
     private static ItemStateRun.Span span(ItemEvent step) {

@@ -12,8 +12,8 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.BatchQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
-import com.jitrace.chain.entry.Act;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.ShipStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -68,16 +68,17 @@ public class GoodsReclaimService {
                 stock.values().stream().flatMap(List::stream).toList();
         List<MovementRefusal> refusals = rules.firstRefusals(
                 who.organisation(),
-                Movement.of(Movement.Procedure.BRAND_ORDER, Act.SHIP, Optional.empty(), all)
+                Movement.of(Movement.Procedure.BRAND_ORDER, AuthorisedAct.SHIP, Optional.empty(), all)
                         .to(to));
         return unitOfWork.inTransaction(MovementPlan.unless(refusals, () -> {
-                    EventRecorder.Entries entries = eventRecorder.begin(Act.SHIP.written());
-                    EventRecorder.Event event = eventRecorder.now(Act.SHIP, Optional.empty());
+                    EventRecorder.Entries entries = eventRecorder.begin(AuthorisedAct.SHIP.written());
+                    EventRecorder.Event event = eventRecorder.now(AuthorisedAct.SHIP, Optional.empty());
                     stock.forEach((from, shares) -> shares.forEach(held -> entries.add(
                             event,
                             held,
                             Optional.empty(),
-                            (share, details) -> List.of(new Ship(share.goods(), to, Optional.of(from), details)))));
+                            (share, details) ->
+                                    List.of(new ShipStatement(share.goods(), to, Optional.of(from), details)))));
                     return entries.send(who);
                 })
                 .writer());

@@ -6,7 +6,7 @@ import com.jitrace.app.goods.outcome.MovementBlockReason;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.MovementStepQueries;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -28,7 +28,8 @@ class LaterReturnValidator {
 
     void refuseOlderSales(OrganisationId self, IndependentStepGroup round) {
         Set<PlannedStep> timed = round.accepted().stream()
-                .filter(one -> one.step.act() == Act.SELL && one.step.at().isPresent())
+                .filter(one ->
+                        one.step.act() == AuthorisedAct.SELL && one.step.at().isPresent())
                 .collect(Collectors.toSet());
         if (timed.isEmpty()) {
             return;

@@ -8,7 +8,7 @@ import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EntryName;
-import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.EventGoods;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,13 +41,13 @@ record LatestItemSteps(List<ItemValueMap.Part<Optional<ItemEvent>>> parts) {
             if (step.viaUnit().isEmpty()) {
                 ItemListJoiner.portions(items)
                         .forEach(some -> all.add(new CorrectionReversal(
-                                entry, Optional.of(new Goods.Loose(some)), ItemSet.ofItems(some), ItemSet.NONE)));
+                                entry, Optional.of(new EventGoods.Loose(some)), ItemSet.ofItems(some), ItemSet.NONE)));
             } else if (unitRepository.contents(step.viaUnit()).stream()
                             .mapToInt(row -> row.run().count())
                             .sum()
                     == ItemListJoiner.count(items)) {
                 all.add(new CorrectionReversal(
-                        entry, Optional.of(Goods.unit(step.viaUnit())), ItemSet.ofItems(items), ItemSet.NONE));
+                        entry, Optional.of(EventGoods.unit(step.viaUnit())), ItemSet.ofItems(items), ItemSet.NONE));
             } else {
                 return Optional.empty();
             }

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public record Movement(
         Procedure procedure,
-        Act act,
+        AuthorisedAct act,
         Optional<PlaceInput> where,
         List<SelectionBrandShare> shares,
         String addressee,
@@ -48,7 +48,7 @@ public record Movement(
     }
 
     public static Movement of(
-            Procedure procedure, Act act, Optional<PlaceInput> where, List<SelectionBrandShare> shares) {
+            Procedure procedure, AuthorisedAct act, Optional<PlaceInput> where, List<SelectionBrandShare> shares) {
         return new Movement(procedure, act, where, shares, "", Optional.empty(), StepInput.NONE);
     }
 

@@ -91,8 +91,8 @@ final class MovementDraft {
         }
         for (PlannedStep one : accepted) {
             StepAction action = one.lot()
-                    .<StepAction>map(lot ->
-                            StepAction.Release.of(lot, lotDays.getOrDefault(lotKey(one.products(), lot), LotDates.NONE)))
+                    .<StepAction>map(lot -> StepAction.Release.of(
+                            lot, lotDays.getOrDefault(lotKey(one.products(), lot), LotDates.NONE)))
                     .orElse(one.action());
             StepDocument plain = new StepDocument(action.act().written(), Map.of());
             IndependentStepGroup.grouped(

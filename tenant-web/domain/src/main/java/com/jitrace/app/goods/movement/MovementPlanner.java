@@ -8,6 +8,7 @@ import com.jitrace.app.goods.movement.command.FillCasesCommand;
 import com.jitrace.app.goods.movement.command.MovementCommand;
 import com.jitrace.app.goods.movement.command.NameLotCommand;
 import com.jitrace.app.goods.movement.command.PackGoodsCommand;
+import com.jitrace.app.goods.movement.command.PartnerStepCommand;
 import com.jitrace.app.goods.movement.command.ReceiveGoodsCommand;
 import com.jitrace.app.goods.movement.command.RecordStepCommand;
 import com.jitrace.app.goods.movement.command.ReleaseAndPackCommand;
@@ -16,12 +17,11 @@ import com.jitrace.app.goods.movement.command.ReleaseRangeCommand;
 import com.jitrace.app.goods.movement.command.ReturnGoodsCommand;
 import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
-import com.jitrace.app.goods.movement.command.PartnerStepCommand;
 import com.jitrace.app.goods.movement.command.SiteTransferCommand;
 import com.jitrace.app.goods.movement.command.UnpackGoodsCommand;
-import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.movement.step.LabelLotDateReader;
 import com.jitrace.app.goods.movement.step.MovementStep;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.outcome.MovementBlockReason;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.PlaceInput;
@@ -33,7 +33,7 @@ import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.chain.entry.Limits;
+import com.jitrace.chain.entry.ChainLimits;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -79,23 +79,29 @@ class MovementPlanner {
             case ReleaseRangeCommand release ->
                 planAll(
                         who,
-                        divided(release.items(), Limits.ENTRY_ITEMS_MAX)
-                                .map(some -> step(StepAction.Release.of("", LotDates.NONE), some, release.where(), values))
+                        divided(release.items(), ChainLimits.ENTRY_ITEMS_MAX)
+                                .map(some ->
+                                        step(StepAction.Release.of("", LotDates.NONE), some, release.where(), values))
                                 .toList());
             case ShipGoodsCommand ship -> planOne(who, step(ship, false, values));
             case SiteTransferCommand transfer ->
-                planOne(who, new MovementStep(0, new StepAction.Transfer(), transfer.goods(), Optional.of(transfer.to())));
+                planOne(
+                        who,
+                        new MovementStep(0, new StepAction.Transfer(), transfer.goods(), Optional.of(transfer.to())));
             case ReceiveGoodsCommand receive -> planOne(who, step(receive, false, values));
             case SellGoodsCommand sell -> planOne(who, step(sell, false, values));
             case PartnerStepCommand(MovementCommand step) -> planOne(who, step(step, true, values));
-            case ReturnGoodsCommand back -> planOne(who, step(new StepAction.Return(), back.goods(), back.where(), values));
+            case ReturnGoodsCommand back ->
+                planOne(who, step(new StepAction.Return(), back.goods(), back.where(), values));
             case RecordStepCommand step ->
                 planOne(who, step(new StepAction.PackStep(step.step()), step.goods(), step.where(), values));
             case PackGoodsCommand pack -> pack(who, List.of(), pack);
             case ReleaseAndPackCommand both -> releaseAndPack(who, both.packing());
             case FillCasesCommand fill -> fill(who, fill);
             case UnpackGoodsCommand unpack ->
-                planOne(who, new MovementStep(0, new StepAction.Unpack(unpack.unit()), unpack.contents(), unpack.where()));
+                planOne(
+                        who,
+                        new MovementStep(0, new StepAction.Unpack(unpack.unit()), unpack.contents(), unpack.where()));
             case NameLotCommand name -> laterLots.plan(who, name);
             case CorrectGoodsCommand correct -> corrections.correct(who, correct);
             case CorrectRecordCommand correct -> corrections.correct(who, correct.submission(), correct.where());
@@ -111,9 +117,11 @@ class MovementPlanner {
                         ship.goods(),
                         ship.where(),
                         values);
-            case ReceiveGoodsCommand receive -> step(new StepAction.Receive(forPartner), receive.goods(), receive.where(), values);
+            case ReceiveGoodsCommand receive ->
+                step(new StepAction.Receive(forPartner), receive.goods(), receive.where(), values);
             case SellGoodsCommand sell ->
-                new MovementStep(0, new StepAction.Sell(forPartner), sell.goods(), Optional.of(sell.where()), sell.at(), values);
+                new MovementStep(
+                        0, new StepAction.Sell(forPartner), sell.goods(), Optional.of(sell.where()), sell.at(), values);
             default -> throw new IllegalArgumentException("not a shipment, receipt or sale: " + command);
         };
     }
@@ -178,7 +186,8 @@ class MovementPlanner {
         List<MovementRefusal> faults = new ArrayList<>();
         Map<Map.Entry<StepAction.Release, String>, List<String>> byLot = IndependentStepGroup.grouped(typed, text -> {
             ScannedLabelText label = ScannedLabelText.of(text);
-            StepAction.Release release = LabelLotDateReader.of(stated, label, fault -> faults.add(fault.withSubject(text)));
+            StepAction.Release release =
+                    LabelLotDateReader.of(stated, label, fault -> faults.add(fault.withSubject(text)));
             return Map.entry(release, release.equals(stated) ? "" : label.gtin());
         });
         return faults.isEmpty()
@@ -200,7 +209,8 @@ class MovementPlanner {
             String typed = command.sscc().get();
             return MovementPlan.refused(typed, Sscc.isMeant(typed) ? "capture.sscc-check" : "capture.sscc");
         }
-        StepAction.Pack.Target target = command.unit().isPresent() ? StepAction.Pack.Target.KNOWN : StepAction.Pack.Target.NEW;
+        StepAction.Pack.Target target =
+                command.unit().isPresent() ? StepAction.Pack.Target.KNOWN : StepAction.Pack.Target.NEW;
         MovementStep packing = new MovementStep(
                 0,
                 new StepAction.Pack(command.unit().orElseGet(idGenerator::next), target, label, true),
@@ -231,7 +241,8 @@ class MovementPlanner {
     }
 
     /** One for each item that is not released yet, and whose scanned label has a lot or days. */
-    private List<MovementStep> labelledReleases(SignedInUser who, PackGoodsCommand command, Consumer<MovementRefusal> faults) {
+    private List<MovementStep> labelledReleases(
+            SignedInUser who, PackGoodsCommand command, Consumer<MovementRefusal> faults) {
         if (!(command.contents() instanceof GoodsSelection.Codes(List<String> typed))
                 || typed.size() > GoodsSelection.Codes.CODES_MAX) {
             return List.of();
@@ -277,7 +288,8 @@ class MovementPlanner {
                 steps.add(new MovementStep(0, packing, items, command.where()));
             });
             if (command.pallet()) {
-                steps.add(new MovementStep(0, newUnit(numbers), new GoodsSelection.Found(List.of(), cases), command.where()));
+                steps.add(new MovementStep(
+                        0, newUnit(numbers), new GoodsSelection.Found(List.of(), cases), command.where()));
             }
             return planAll(who, steps);
         });

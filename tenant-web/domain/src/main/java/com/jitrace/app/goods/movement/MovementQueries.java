@@ -8,7 +8,7 @@ import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -41,7 +41,7 @@ class MovementQueries {
     }
 
     boolean hasAuthorisationToRelease() {
-        return Sql.of("SELECT ?", ReadModelQueries.anyAuthorisationFor(Act.RELEASE.written()))
+        return Sql.of("SELECT ?", ReadModelQueries.anyAuthorisationFor(AuthorisedAct.RELEASE.written()))
                         .number(session)
                 == 1;
     }

@@ -6,6 +6,7 @@ import com.jitrace.app.goods.movement.command.FillCasesCommand;
 import com.jitrace.app.goods.movement.command.MovementCommand;
 import com.jitrace.app.goods.movement.command.NameLotCommand;
 import com.jitrace.app.goods.movement.command.PackGoodsCommand;
+import com.jitrace.app.goods.movement.command.PartnerStepCommand;
 import com.jitrace.app.goods.movement.command.ReceiveGoodsCommand;
 import com.jitrace.app.goods.movement.command.RecordStepCommand;
 import com.jitrace.app.goods.movement.command.ReleaseAndPackCommand;
@@ -14,14 +15,13 @@ import com.jitrace.app.goods.movement.command.ReleaseRangeCommand;
 import com.jitrace.app.goods.movement.command.ReturnGoodsCommand;
 import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
-import com.jitrace.app.goods.movement.command.PartnerStepCommand;
 import com.jitrace.app.goods.movement.command.SiteTransferCommand;
 import com.jitrace.app.goods.movement.command.UnpackGoodsCommand;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 
@@ -39,7 +39,7 @@ public class MovementRoles {
     }
 
     /** For the signed-in user; call it outside transactions. */
-    public boolean allow(Act act) {
+    public boolean allow(AuthorisedAct act) {
         SignedInUser who = unitOfWork.user();
         return who.has(Role.BRAND_ADMIN)
                 || who.has(Role.BRAND_USER)
@@ -63,7 +63,7 @@ public class MovementRoles {
         return unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), movementQueries::hasAuthorisationToRelease);
     }
 
-    public void require(Act act) {
+    public void require(AuthorisedAct act) {
         if (!allow(act)) {
             throw new AccessDeniedException("your role does not allow this");
         }
@@ -73,24 +73,24 @@ public class MovementRoles {
         require(act(command));
     }
 
-    private static Act act(MovementCommand command) {
+    private static AuthorisedAct act(MovementCommand command) {
         return switch (command) {
             case PartnerStepCommand(MovementCommand step) -> act(step);
-            case ReleaseGoodsCommand release -> Act.RELEASE;
-            case ReleaseRangeCommand release -> Act.RELEASE;
-            case ReleaseAndPackCommand both -> Act.RELEASE;
-            case NameLotCommand name -> Act.RELEASE;
-            case PackGoodsCommand pack -> Act.PACK;
-            case FillCasesCommand fill -> Act.PACK;
-            case UnpackGoodsCommand unpack -> Act.UNPACK;
-            case ShipGoodsCommand ship -> Act.SHIP;
-            case SiteTransferCommand transfer -> Act.SHIP;
-            case ReceiveGoodsCommand receive -> Act.RECEIVE;
-            case SellGoodsCommand sell -> Act.SELL;
-            case ReturnGoodsCommand back -> Act.RETURN;
-            case RecordStepCommand step -> Act.OBSERVE;
-            case CorrectRecordCommand correct -> Act.CORRECT;
-            case CorrectGoodsCommand correct -> Act.CORRECT;
+            case ReleaseGoodsCommand release -> AuthorisedAct.RELEASE;
+            case ReleaseRangeCommand release -> AuthorisedAct.RELEASE;
+            case ReleaseAndPackCommand both -> AuthorisedAct.RELEASE;
+            case NameLotCommand name -> AuthorisedAct.RELEASE;
+            case PackGoodsCommand pack -> AuthorisedAct.PACK;
+            case FillCasesCommand fill -> AuthorisedAct.PACK;
+            case UnpackGoodsCommand unpack -> AuthorisedAct.UNPACK;
+            case ShipGoodsCommand ship -> AuthorisedAct.SHIP;
+            case SiteTransferCommand transfer -> AuthorisedAct.SHIP;
+            case ReceiveGoodsCommand receive -> AuthorisedAct.RECEIVE;
+            case SellGoodsCommand sell -> AuthorisedAct.SELL;
+            case ReturnGoodsCommand back -> AuthorisedAct.RETURN;
+            case RecordStepCommand step -> AuthorisedAct.OBSERVE;
+            case CorrectRecordCommand correct -> AuthorisedAct.CORRECT;
+            case CorrectGoodsCommand correct -> AuthorisedAct.CORRECT;
         };
     }
 }

@@ -7,7 +7,7 @@ import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ record MovementRuleInput(
                     case StepAction other -> other;
                 },
                 withCity ? where : where.map(place -> new PlaceInput(place.region(), "")),
-                where.filter(place -> one.step.act() == Act.SELL)
+                where.filter(place -> one.step.act() == AuthorisedAct.SELL)
                         .map(place -> one.earlierDay.orElse(TimeZones.day(one.at, place.region()))),
                 forPacks ? one.step.values() : Map.of(),
                 // equal values can pass for one product and fail for another
@@ -57,7 +57,8 @@ record MovementRuleInput(
                 .filter(share -> share.unit().isEmpty())
                 .toList()));
         // each unit has an entry of its own, which needs an authorisation only for its products
-        IndependentStepGroup.grouped(steps.stream().flatMap(one -> one.contents.stream()).toList(), SelectionBrandShare::products)
+        IndependentStepGroup.grouped(
+                        steps.stream().flatMap(one -> one.contents.stream()).toList(), SelectionBrandShare::products)
                 .values()
                 .forEach(some -> shares.addAll(SelectionBrandShare.joined(some)));
         StepAction.Release release =
@@ -85,7 +86,8 @@ record MovementRuleInput(
 
     /** It matters only for the acts that need no custody. */
     private ItemSet scanned(List<PlannedStep> steps) {
-        return Set.of(Act.RETURN, Act.OBSERVE, Act.RELEASE).contains(action.act())
+        return Set.of(AuthorisedAct.RETURN, AuthorisedAct.OBSERVE, AuthorisedAct.RELEASE)
+                        .contains(action.act())
                 ? SelectionBrandShare.looseItemsOf(steps.stream()
                         .filter(one -> one.step.goods().isScanned())
                         .flatMap(one -> one.namedItems.stream())

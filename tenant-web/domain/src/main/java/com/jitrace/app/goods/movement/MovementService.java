@@ -11,7 +11,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.idempotency.IdempotentAnswer;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -52,7 +52,7 @@ public class MovementService {
 
     /** For a caller that refuses a role before it reads the request. */
     public void requireRightToRelease() {
-        movementRoles.require(Act.RELEASE);
+        movementRoles.require(AuthorisedAct.RELEASE);
     }
 
     /** The known reasons against the command; writes nothing. */
@@ -80,7 +80,9 @@ public class MovementService {
 
     /** The same for a sale, whose request may have an idempotency key. */
     public RecordingResult sell(
-            SellGoodsCommand sale, Map<String, String> values, Optional<IdempotentAnswer<RecordingResult.Waiting>> keyed) {
+            SellGoodsCommand sale,
+            Map<String, String> values,
+            Optional<IdempotentAnswer<RecordingResult.Waiting>> keyed) {
         SignedInUser who = unitOfWork.user();
         movementRoles.require(sale);
         return saleBatcher.record(who, sale, values, keyed, () -> recordAlone(who, sale, values));

@@ -1,16 +1,16 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.expected.ItemValueMap;
+import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.recording.EventRecorder;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Packing;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.PackingStatement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -43,12 +43,12 @@ record PartnerStepEntries(MovementDraft draft, StepAction action, EventRecorder.
 
     private List<PlannedEntry> offPallet(SelectionBrandShare share, String unit) {
         boolean goesOn = action instanceof StepAction.Ship;
-        EventRecorder.Event back = goesOn ? withoutPlace(Act.RECEIVE, Optional.empty()) : event;
+        EventRecorder.Event back = goesOn ? withoutPlace(AuthorisedAct.RECEIVE, Optional.empty()) : event;
         List<PlannedEntry> entries =
                 new ArrayList<>(ofItems(new StepAction.Receive(true), back, share, draft.goods.contents(unit)));
         String repacked = repack(share, unit, entries);
         if (goesOn) {
-            entries.add(entry(action, event, share.of(Goods.unit(repacked), share.count()), Optional.empty()));
+            entries.add(entry(action, event, share.of(EventGoods.unit(repacked), share.count()), Optional.empty()));
         }
         return entries;
     }
@@ -62,12 +62,12 @@ record PartnerStepEntries(MovementDraft draft, StepAction action, EventRecorder.
                 .sorted()
                 .toList();
         String id = Objects.requireNonNull(draft.repacked.get(unit));
-        for (Packing.Contents contents : PlannedEntry.portions(draft.goods.itemsIn(unit), inner)) {
+        for (PackingStatement.Contents contents : PlannedEntry.portions(draft.goods.itemsIn(unit), inner)) {
             Optional<String> label = draft.takeLabel(id);
             entries.add(new PlannedEntry(
                     StepAction.Pack.into(id),
-                    withoutPlace(Act.PACK, label.map(number -> CanonicalJson.EMPTY.with("sscc", number))),
-                    share.of(Goods.unit(id), share.count()),
+                    withoutPlace(AuthorisedAct.PACK, label.map(number -> CanonicalJson.EMPTY.with("sscc", number))),
+                    share.of(EventGoods.unit(id), share.count()),
                     Optional.of(contents),
                     label,
                     Optional.empty(),
@@ -77,7 +77,7 @@ record PartnerStepEntries(MovementDraft draft, StepAction action, EventRecorder.
         return id;
     }
 
-    private EventRecorder.Event withoutPlace(Act act, Optional<CanonicalJson> document) {
+    private EventRecorder.Event withoutPlace(AuthorisedAct act, Optional<CanonicalJson> document) {
         return new EventRecorder.Event(act, Optional.empty(), event.at(), document);
     }
 

@@ -7,8 +7,8 @@ import com.jitrace.app.sync.readmodel.BatchQueries;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.UnitRepository;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Limits;
+import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.entry.EventGoods;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,10 +39,10 @@ record PartnerStock(
                     .forEach((unit, runs) -> {
                         if (unit.isEmpty()) {
                             portions(runs)
-                                    .forEach(some -> own.add(
-                                            share(new Goods.Loose(pieces(some).items()), some)));
+                                    .forEach(some -> own.add(share(
+                                            new EventGoods.Loose(pieces(some).items()), some)));
                         } else {
-                            own.add(share(Goods.unit(unit), runs));
+                            own.add(share(EventGoods.unit(unit), runs));
                         }
                     });
         });
@@ -71,13 +71,13 @@ record PartnerStock(
 
     private static List<List<Held>> portions(List<Held> runs) {
         List<List<Held>> portions = new ArrayList<>(List.of(new ArrayList<>()));
-        int room = Limits.ENTRY_ITEMS_MAX;
+        int room = ChainLimits.ENTRY_ITEMS_MAX;
         for (Held run : runs) {
             for (int first = run.items().span().first();
                     first <= run.items().span().last(); ) {
                 if (room == 0 || portions.getLast().size() == ENTRY_RANGES_MAX) {
                     portions.add(new ArrayList<>());
-                    room = Limits.ENTRY_ITEMS_MAX;
+                    room = ChainLimits.ENTRY_ITEMS_MAX;
                 }
                 int items = Math.min(room, run.items().span().last() - first + 1);
                 portions.getLast()
@@ -97,7 +97,7 @@ record PartnerStock(
         return ItemSet.of(runs.stream().map(Held::items).toList());
     }
 
-    private SelectionBrandShare share(Goods goods, List<Held> runs) {
+    private SelectionBrandShare share(EventGoods goods, List<Held> runs) {
         return new SelectionBrandShare(
                 brand,
                 true,

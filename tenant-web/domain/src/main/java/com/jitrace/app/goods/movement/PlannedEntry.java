@@ -1,30 +1,30 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.expected.ItemListJoiner;
+import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.recording.EventRecorder;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.sync.document.StepDocument;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Cancel;
+import com.jitrace.chain.entry.CancelStatement;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Limits;
-import com.jitrace.chain.entry.Observe;
-import com.jitrace.chain.entry.Pack;
-import com.jitrace.chain.entry.Packing;
-import com.jitrace.chain.entry.Place;
-import com.jitrace.chain.entry.Receive;
-import com.jitrace.chain.entry.Release;
-import com.jitrace.chain.entry.Return;
-import com.jitrace.chain.entry.Sell;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.EventPlace;
+import com.jitrace.chain.entry.ObserveStatement;
+import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackingStatement;
+import com.jitrace.chain.entry.ReceiveStatement;
+import com.jitrace.chain.entry.ReleaseStatement;
+import com.jitrace.chain.entry.ReturnStatement;
+import com.jitrace.chain.entry.SellStatement;
+import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.entry.Unpack;
+import com.jitrace.chain.entry.UnpackStatement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -48,11 +48,11 @@ record PlannedEntry(
         StepAction action,
         EventRecorder.Event event,
         SelectionBrandShare share,
-        Optional<Packing.Contents> contents,
+        Optional<PackingStatement.Contents> contents,
         Optional<String> label,
         Optional<String> pallet,
         Optional<String> from,
-        Act record) {
+        AuthorisedAct record) {
 
     /** The same for each business step, so that the chain does not tell competitors which it was. */
     private static final String BUSINESS_STEP_KIND = "pack-step";
@@ -64,7 +64,7 @@ record PlannedEntry(
             StepAction action,
             EventRecorder.Event event,
             SelectionBrandShare share,
-            Optional<Packing.Contents> contents,
+            Optional<PackingStatement.Contents> contents,
             Optional<String> label,
             Optional<String> pallet) {
         this(action, event, share, contents, label, pallet, Optional.empty(), event.act());
@@ -81,7 +81,8 @@ record PlannedEntry(
         alike.forEach(one -> one.moved.forEach(share -> share.unit()
                 .ifPresent(unit -> lastOfUnit.merge(unit, one, (known, next) -> next.at > known.at ? next : known))));
         List<PlannedEntry> entries = new ArrayList<>();
-        for (List<PlannedStep> atOnce : IndependentStepGroup.grouped(alike, one -> List.of(one.at, one.earlierDay, one.documents))
+        for (List<PlannedStep> atOnce : IndependentStepGroup.grouped(
+                        alike, one -> List.of(one.at, one.earlierDay, one.documents))
                 .values()) {
             PlannedStep first = atOnce.getFirst();
             List<SelectionBrandShare> shares = atOnce.stream()
@@ -116,9 +117,9 @@ record PlannedEntry(
         PlannedStep last = Collections.max(alike, Comparator.comparingLong(one -> one.at));
         List<SelectionBrandShare> goods =
                 alike.stream().flatMap(one -> one.moved.stream()).toList();
-        SelectionBrandShare unit = SelectionBrandShare.together(Goods.unit(last.target), goods);
+        SelectionBrandShare unit = SelectionBrandShare.together(EventGoods.unit(last.target), goods);
         List<PlannedEntry> entries = new ArrayList<>();
-        for (Packing.Contents contents :
+        for (PackingStatement.Contents contents :
                 portions(SelectionBrandShare.itemsOf(goods), SelectionBrandShare.unitsOf(goods))) {
             Optional<String> label = draft.takeLabel(last.target);
             EventRecorder.Event event = event(last, label.map(sscc -> CanonicalJson.EMPTY.with("sscc", sscc)));
@@ -127,16 +128,16 @@ record PlannedEntry(
         return entries;
     }
 
-    static List<Packing.Contents> portions(List<BatchItems> items, List<String> units) {
+    static List<PackingStatement.Contents> portions(List<BatchItems> items, List<String> units) {
         if (ItemListJoiner.ranges(items) + units.size() <= UNITS_MAX
-                && ItemListJoiner.count(items) <= Limits.ENTRY_ITEMS_MAX) {
-            return List.of(new Packing.Contents(items, units));
+                && ItemListJoiner.count(items) <= ChainLimits.ENTRY_ITEMS_MAX) {
+            return List.of(new PackingStatement.Contents(items, units));
         }
-        List<Packing.Contents> portions = new ArrayList<>();
-        ItemListJoiner.portions(items).forEach(some -> portions.add(new Packing.Contents(some, List.of())));
+        List<PackingStatement.Contents> portions = new ArrayList<>();
+        ItemListJoiner.portions(items).forEach(some -> portions.add(new PackingStatement.Contents(some, List.of())));
         for (int from = 0; from < units.size(); from += UNITS_MAX) {
-            portions.add(
-                    new Packing.Contents(List.of(), units.subList(from, Math.min(units.size(), from + UNITS_MAX))));
+            portions.add(new PackingStatement.Contents(
+                    List.of(), units.subList(from, Math.min(units.size(), from + UNITS_MAX))));
         }
         return portions;
     }
@@ -146,51 +147,57 @@ record PlannedEntry(
     }
 
     /** @param lot of a release */
-    List<Statement> statements(Details details, Optional<LotRepository.Named> lot) {
-        Goods goods = share.goods();
+    List<Statement> statements(EventDetails details, Optional<LotRepository.Named> lot) {
+        EventGoods goods = share.goods();
         return switch (action) {
             case StepAction.Release release ->
                 lot.map(named -> named.releasing(goods, details))
-                        .orElseGet(() -> List.of(new Release(goods, Optional.empty(), details)));
-            case StepAction.Pack pack -> List.of(new Pack(share.unit().orElseThrow(), contents.orElseThrow(), details));
+                        .orElseGet(() -> List.of(new ReleaseStatement(goods, Optional.empty(), details)));
+            case StepAction.Pack pack ->
+                List.of(new PackStatement(share.unit().orElseThrow(), contents.orElseThrow(), details));
             case StepAction.Unpack unpack ->
-                List.of(new Unpack(share.unit().orElseThrow(), contents.orElseThrow(), details));
-            case StepAction.Ship ship -> List.of(new Ship(goods, ship.to(), from, details));
+                List.of(new UnpackStatement(share.unit().orElseThrow(), contents.orElseThrow(), details));
+            case StepAction.Ship ship -> List.of(new ShipStatement(goods, ship.to(), from, details));
             case StepAction.Transfer transfer ->
-                List.of(new Ship(goods, share.party().id(), details), new Receive(goods, details));
-            case StepAction.Receive receive -> from.isEmpty() ? List.of(new Receive(goods, details)) : takenBack(details);
+                List.of(new ShipStatement(goods, share.party().id(), details), new ReceiveStatement(goods, details));
+            case StepAction.Receive receive ->
+                from.isEmpty() ? List.of(new ReceiveStatement(goods, details)) : takenBack(details);
             case StepAction.Sell sell ->
                 from.isEmpty()
-                        ? List.of(new Sell(goods, details))
-                        : Stream.concat(takenBack(withoutPlace(details)).stream(), Stream.of(new Sell(goods, details)))
+                        ? List.of(new SellStatement(goods, details))
+                        : Stream.concat(
+                                        takenBack(withoutPlace(details)).stream(),
+                                        Stream.of(new SellStatement(goods, details)))
                                 .toList();
-            case StepAction.Supply supply -> List.of(new Sell(goods, details));
-            case StepAction.Cancel cancel -> List.of(new Cancel(goods, details));
-            case StepAction.Return back -> List.of(new Return(goods, details));
-            case StepAction.PackStep step -> List.of(new Observe(goods, BUSINESS_STEP_KIND, details));
+            case StepAction.Supply supply -> List.of(new SellStatement(goods, details));
+            case StepAction.Cancel cancel -> List.of(new CancelStatement(goods, details));
+            case StepAction.Return back -> List.of(new ReturnStatement(goods, details));
+            case StepAction.PackStep step -> List.of(new ObserveStatement(goods, BUSINESS_STEP_KIND, details));
             case StepAction.Unpredictable other -> throw new IllegalStateException("no entry records " + other);
         };
     }
 
     /** Only an addressee can receive goods, so the brand first orders their shipment to itself. */
-    private List<Statement> takenBack(Details details) {
+    private List<Statement> takenBack(EventDetails details) {
         return List.of(
-                new Ship(share.goods(), share.party().id(), from, withoutPlace(details)),
-                new Receive(share.goods(), details));
+                new ShipStatement(share.goods(), share.party().id(), from, withoutPlace(details)),
+                new ReceiveStatement(share.goods(), details));
     }
 
-    private static Details withoutPlace(Details details) {
-        return new Details(details.auth(), details.at(), Optional.empty(), Optional.empty());
+    private static EventDetails withoutPlace(EventDetails details) {
+        return new EventDetails(details.auth(), details.at(), Optional.empty(), Optional.empty());
     }
 
     /** Changes the goods as the chain will. */
     void applyTo(PendingGoodsState goods) {
         String author = share.party().id();
-        Details details = event.where()
-                .map(where -> Details.none().withPlace(Place.of(where.region())))
-                .orElse(Details.none());
+        EventDetails details = event.where()
+                .map(where -> EventDetails.none().withPlace(EventPlace.of(where.region())))
+                .orElse(EventDetails.none());
         pallet.ifPresent(around -> goods.expect(
-                author, new Unpack(around, Packing.Contents.of(share.unit().orElseThrow()), details)));
+                author,
+                new UnpackStatement(
+                        around, PackingStatement.Contents.of(share.unit().orElseThrow()), details)));
         statements(details, Optional.empty()).forEach(statement -> goods.expect(author, statement));
     }
 }

@@ -2,15 +2,15 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.geo.TimeZones;
-import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.movement.step.EventTime;
 import com.jitrace.app.goods.movement.step.MovementStep;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.StepDocument;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.BatchItems;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -106,12 +106,13 @@ final class PlannedStep {
     boolean keepsUnits() {
         return action() instanceof StepAction.Pack pack
                 ? pack.wholeCases()
-                : step.act() == Act.SHIP || step.act() == Act.RECEIVE;
+                : step.act() == AuthorisedAct.SHIP || step.act() == AuthorisedAct.RECEIVE;
     }
 
     /** Whether the door is told which units it opens. The command of a till saves the queries for that. */
     boolean reportsOpenedUnits() {
-        return step.goods() instanceof GoodsSelection.Found && (step.act() == Act.SHIP || step.act() == Act.SELL);
+        return step.goods() instanceof GoodsSelection.Found
+                && (step.act() == AuthorisedAct.SHIP || step.act() == AuthorisedAct.SELL);
     }
 
     boolean isAccepted() {

@@ -8,7 +8,7 @@ import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -28,7 +28,7 @@ class RefusedAttemptWatcher {
     /** Checks a list, and notes its refused steps. */
     ValidatedSteps check(OrganisationId self, List<MovementStep> steps) {
         ValidatedSteps checked = checker.check(self, steps);
-        for (Act act : List.of(Act.SELL, Act.RECEIVE)) {
+        for (AuthorisedAct act : List.of(AuthorisedAct.SELL, AuthorisedAct.RECEIVE)) {
             List<ValidatedSteps.RefusedStep> refused = checked.refused().stream()
                     .filter(one -> one.step().act() == act
                             && !one.follows()
@@ -49,10 +49,13 @@ class RefusedAttemptWatcher {
 
     void noteRefusal(OrganisationId self, MovementCommand command, List<MovementRefusal> refusals) {
         if (command instanceof SellGoodsCommand sale) {
-            refusedAttemptPublisher.note(self, Act.SELL, sale.where().region(), refusals);
+            refusedAttemptPublisher.note(self, AuthorisedAct.SELL, sale.where().region(), refusals);
         } else if (command instanceof ReceiveGoodsCommand receipt) {
             refusedAttemptPublisher.note(
-                    self, Act.RECEIVE, receipt.where().map(PlaceInput::region).orElse(""), refusals);
+                    self,
+                    AuthorisedAct.RECEIVE,
+                    receipt.where().map(PlaceInput::region).orElse(""),
+                    refusals);
         }
     }
 }

@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.goods.movement.command.PartnerStepCommand;
+import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
@@ -34,7 +34,8 @@ public class ReportedSaleService {
         SignedInUser user = unitOfWork.user();
         SignedInUser forBrand = new SignedInUser(
                 user.accountId(), item.brand().value(), user.displayName(), user.organisationName(), user.roles());
-        SellGoodsCommand sale = SellGoodsCommand.on(Optional.of(day), GoodsSelection.Found.of(item), where, unitOfWork.now());
+        SellGoodsCommand sale =
+                SellGoodsCommand.on(Optional.of(day), GoodsSelection.Found.of(item), where, unitOfWork.now());
         Supplier<RecordingResult> writer =
                 planner.plan(forBrand, new PartnerStepCommand(sale), Map.of()).writer();
         return unitOfWork.inDatabaseOf(item.brand(), () -> {

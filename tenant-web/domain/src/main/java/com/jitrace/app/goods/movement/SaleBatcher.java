@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.movement.command.SellGoodsCommand;
-import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.movement.step.MovementStep;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.limit.group.GroupCommit;
@@ -114,9 +114,10 @@ class SaleBatcher {
             Map<String, String> values,
             Optional<IdempotentAnswer<RecordingResult.Waiting>> keyed,
             Supplier<RecordingResult> alone) {
-        MovementStep named =
-                new MovementStep(0, new StepAction.Sell(), command.goods(), Optional.of(command.where()), command.at(), values);
-        Optional<MovementStep> step = isSmall(command.goods()) ? planner.atSiteOfItsBrand(who, named) : Optional.empty();
+        MovementStep named = new MovementStep(
+                0, new StepAction.Sell(), command.goods(), Optional.of(command.where()), command.at(), values);
+        Optional<MovementStep> step =
+                isSmall(command.goods()) ? planner.atSiteOfItsBrand(who, named) : Optional.empty();
         Sale sale = new Sale(who, step.orElse(named), keyed, alone);
         // no other thread can write for a caller that adds to the transaction afterwards
         boolean shareable = keyed.map(one -> one.attempt().canBeShared()).orElseGet(() -> !databases.commitsLate());

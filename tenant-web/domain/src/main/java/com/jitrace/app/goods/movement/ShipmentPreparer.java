@@ -2,9 +2,9 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.despatch.DespatchRecorder;
 import com.jitrace.app.goods.expected.ItemListJoiner;
-import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.movement.step.ManufacturerSupplyPort;
 import com.jitrace.app.goods.movement.step.MovementStep;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
@@ -15,7 +15,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
-import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.EventGoods;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -114,7 +114,7 @@ class ShipmentPreparer {
 
     void write(
             List<PlannedEntry> entries, RecordingResult.Waiting sent, Map<String, DespatchRecorder.Receiver> advised) {
-        Map<Goods, DespatchRecorder.Addressed> advices = new LinkedHashMap<>();
+        Map<EventGoods, DespatchRecorder.Addressed> advices = new LinkedHashMap<>();
         for (PlannedEntry entry : entries) {
             if (entry.action() instanceof StepAction.Ship ship && ship.advice().hasNumber()) {
                 advices.put(

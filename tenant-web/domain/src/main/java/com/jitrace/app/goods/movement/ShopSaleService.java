@@ -15,7 +15,7 @@ import com.jitrace.app.organisation.idempotency.IdempotentAnswer;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.SiteQueries;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -67,7 +67,7 @@ public class ShopSaleService {
         MovementPlan plan = planner.plan(who, sale, Map.of());
         if (plan instanceof MovementPlan.Refused refused) {
             refusedAttemptPublisher.note(
-                    who.organisation(), Act.SELL, sale.where().region(), refused.refusals());
+                    who.organisation(), AuthorisedAct.SELL, sale.where().region(), refused.refusals());
         }
         return unitOfWork.inTransaction(plan.writer());
     }

@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.custody.WholeUnitFinder;
-import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.movement.step.MovementStep;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.MovementRefusal;
@@ -12,7 +12,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -123,7 +123,7 @@ class StepChecker {
                 .filter(PlannedStep::reportsOpenedUnits)
                 .flatMap(one -> one.namedItems.stream())
                 .toList();
-        draft.openedUnits.addAll(new WholeUnitFinder(draft.goods, Act.SHIP, leaving).opened());
+        draft.openedUnits.addAll(new WholeUnitFinder(draft.goods, AuthorisedAct.SHIP, leaving).opened());
         List<PlannedEntry> entries = round.alike().stream()
                 .flatMap(alike -> PlannedEntry.of(draft, alike).stream())
                 .toList();
@@ -141,7 +141,8 @@ class StepChecker {
             UnaryOperator<String> label = unit -> numbers.computeIfAbsent(
                     unit, id -> unitLabelRepository.sscc(id).orElse(id));
             draft.steps.forEach(one -> one.refusals.replaceAll(refusal -> labelled(refusal, label)));
-            return new ValidatedSteps(draft, draft.openedUnits.stream().map(label).toList());
+            return new ValidatedSteps(
+                    draft, draft.openedUnits.stream().map(label).toList());
         });
     }
 

@@ -11,7 +11,7 @@ import com.jitrace.app.goods.recording.AuthorisationChooser;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -48,7 +48,7 @@ class StepCustodyChecker {
             PlannedStep first = alike.getFirst();
             WholeUnitFinder whole = new WholeUnitFinder(
                     draft.goods,
-                    first.action().forPartner() ? Act.SHIP : first.step.act(),
+                    first.action().forPartner() ? AuthorisedAct.SHIP : first.step.act(),
                     first.keepsUnits()
                             ? alike.stream().flatMap(one -> one.goods.stream()).toList()
                             : List.of());
@@ -84,13 +84,13 @@ class StepCustodyChecker {
     }
 
     private void checkShare(MovementDraft draft, PlannedStep one, SelectionBrandShare share) {
-        Act act = one.step.act();
+        AuthorisedAct act = one.step.act();
         CustodyCheck check = new CustodyCheck(draft.goods, share.party().id(), share.own());
         if (!one.target.isEmpty()) {
             check.around(act, one.target).map(BlockedGoods::refusal).ifPresent(one::refuseTarget);
         }
         check.items(act, share.items(), one.target).stream()
-                .filter(blocked -> act != Act.OBSERVE || !MAYBE_SOLD.contains(blocked.why()))
+                .filter(blocked -> act != AuthorisedAct.OBSERVE || !MAYBE_SOLD.contains(blocked.why()))
                 .forEach(blocked -> one.refuse(blocked.refusal()));
         share.unit()
                 .flatMap(unit -> check.unit(act, unit, one.target, () -> mayUnpack(draft, one, share)))
@@ -100,7 +100,9 @@ class StepCustodyChecker {
     private boolean mayUnpack(MovementDraft draft, PlannedStep one, SelectionBrandShare share) {
         return share.own()
                 || databases
-                        .readOnly(draft.self, () -> authorisationChooser.refusal(Act.UNPACK, one.step.where(), share))
+                        .readOnly(
+                                draft.self,
+                                () -> authorisationChooser.refusal(AuthorisedAct.UNPACK, one.step.where(), share))
                         .isEmpty();
     }
 

@@ -28,9 +28,7 @@ class StepDataDeliverer {
 
     @Inject
     StepDataDeliverer(
-            ContractLotOpener contractLotOpener,
-            EnabledPackCache enabledPackCache,
-            MediaFileCopier mediaFileCopier) {
+            ContractLotOpener contractLotOpener, EnabledPackCache enabledPackCache, MediaFileCopier mediaFileCopier) {
         this.contractLotOpener = contractLotOpener;
         this.enabledPackCache = enabledPackCache;
         this.mediaFileCopier = mediaFileCopier;

@@ -2,14 +2,14 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.custody.CustodyCheck;
 import com.jitrace.app.goods.custody.WholeUnitFinder;
-import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.expected.ExpectedGoodsReader;
 import com.jitrace.app.goods.expected.ItemValueMap;
+import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
-import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.movement.step.EventTime;
 import com.jitrace.app.goods.movement.step.MovementStep;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.ResolvedSelection;
@@ -21,9 +21,9 @@ import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.EventGoods;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -137,7 +137,7 @@ class StepResolver {
 
     /** Finds the step's goods as the draft has them now, or refuses it. */
     void locate(MovementDraft draft, PlannedStep one) {
-        Map<Goods, SelectionBrandShare> units = new LinkedHashMap<>();
+        Map<EventGoods, SelectionBrandShare> units = new LinkedHashMap<>();
         for (String name : one.namedUnits) {
             resolver.unitAmong(draft.self, draft.goods, name, draft.unitId(name), one::refuse)
                     .ifPresentOrElse(unit -> units.put(unit.goods(), unit), () -> draft.mayBeOutdated = true);
@@ -158,7 +158,7 @@ class StepResolver {
         if (one.lot().isPresent() && one.products().size() != 1) {
             return one.lot().map(lot -> new MovementRefusal(lot, "capture.lot-one-product"));
         }
-        boolean needsItems = one.step.act() == Act.RELEASE || one.step.act() == Act.RETURN;
+        boolean needsItems = one.step.act() == AuthorisedAct.RELEASE || one.step.act() == AuthorisedAct.RETURN;
         return needsItems && !one.namedUnits.isEmpty()
                 ? Optional.of(new MovementRefusal("", "capture.no-unit"))
                 : Optional.empty();
@@ -168,7 +168,7 @@ class StepResolver {
         if (one.action() instanceof StepAction.Ship ship
                 && ship.partialCase() == ShipGoodsCommand.PartialCase.WHOLE
                 && holds(draft, one.namedItems)) {
-            WholeUnitFinder whole = new WholeUnitFinder(draft.goods, Act.SHIP, one.goods);
+            WholeUnitFinder whole = new WholeUnitFinder(draft.goods, AuthorisedAct.SHIP, one.goods);
             whole.keepAllClosed();
             one.goods = whole.divide(one.goods);
         }
@@ -177,7 +177,8 @@ class StepResolver {
                         share -> share.unit().stream().flatMap(unit -> share.with(draft.goods.contents(unit)).stream()))
                 .toList();
         // these entries cannot name a unit
-        if (!one.contents.isEmpty() && (one.step.act() == Act.SELL || one.step.act() == Act.OBSERVE)) {
+        if (!one.contents.isEmpty()
+                && (one.step.act() == AuthorisedAct.SELL || one.step.act() == AuthorisedAct.OBSERVE)) {
             one.goods = SelectionBrandShare.joined(Stream.concat(one.namedItems.stream(), one.contents.stream())
                     .toList());
             one.contents = List.of();
@@ -191,13 +192,14 @@ class StepResolver {
     private static boolean holds(MovementDraft draft, List<SelectionBrandShare> shares) {
         return shares.stream()
                 .allMatch(share -> new CustodyCheck(draft.goods, share.party().id(), share.own())
-                        .items(Act.SHIP, share.items(), "")
+                        .items(AuthorisedAct.SHIP, share.items(), "")
                         .isEmpty());
     }
 
     private void findTarget(MovementDraft draft, PlannedStep one, String name) {
         boolean exists = draft.unitId(name).flatMap(draft.goods::unit).isPresent();
-        StepAction.Pack.Target wanted = one.action() instanceof StepAction.Pack pack ? pack.target() : StepAction.Pack.Target.KNOWN;
+        StepAction.Pack.Target wanted =
+                one.action() instanceof StepAction.Pack pack ? pack.target() : StepAction.Pack.Target.KNOWN;
         if (!exists && wanted != StepAction.Pack.Target.NEW) {
             Optional<String> number = UnitLabelRepository.numberIn(name);
             if (wanted == StepAction.Pack.Target.KNOWN || number.isEmpty()) {

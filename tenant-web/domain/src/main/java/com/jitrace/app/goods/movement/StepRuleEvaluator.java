@@ -2,7 +2,7 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Collection;
@@ -28,7 +28,7 @@ class StepRuleEvaluator {
         this.actionValidator = actionValidator;
     }
 
-    void judge(MovementDraft draft, IndependentStepGroup round, Act act) {
+    void judge(MovementDraft draft, IndependentStepGroup round, AuthorisedAct act) {
         int checkedTogether = 0;
         for (MovementRule.Stage stage : MovementRule.Stage.values()) {
             boolean needsState = stage == MovementRule.Stage.CUSTODY || stage == MovementRule.Stage.PACKS;

@@ -11,7 +11,7 @@ import com.jitrace.app.goods.recording.GateOnlyProducts;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -99,7 +99,7 @@ class StepWriter {
                 .map(PlannedEntry::share)
                 .toList();
         // a gate may have been opened since the check
-        if (!received.isEmpty() && eventRecorder.isForGate(Act.RECEIVE, received)) {
+        if (!received.isEmpty() && eventRecorder.isForGate(AuthorisedAct.RECEIVE, received)) {
             return new RecordingResult.NotRecorded(List.of(new MovementRefusal("", GateOnlyProducts.ONLY_AT_GATE)));
         }
         Map<String, String> numbers = new HashMap<>();

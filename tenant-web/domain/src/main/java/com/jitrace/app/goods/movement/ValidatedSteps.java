@@ -58,7 +58,8 @@ public final class ValidatedSteps {
         this.entries = entries;
         this.openedUnits = openedUnits;
         this.items = ItemListJoiner.count(ItemListJoiner.joined(good.stream().flatMap(one -> one.items().stream())));
-        IndependentStepGroup.grouped(good.stream().filter(one -> !one.findings.isEmpty()).toList(), one -> one.step.row())
+        IndependentStepGroup.grouped(
+                        good.stream().filter(one -> !one.findings.isEmpty()).toList(), one -> one.step.row())
                 .forEach((row, ofRow) -> findingsByRow.put(
                         row, MovementRuleResult.gravest(ofRow.stream().flatMap(one -> one.findings.stream()))));
     }

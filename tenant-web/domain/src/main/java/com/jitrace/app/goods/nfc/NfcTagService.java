@@ -21,7 +21,6 @@ import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.chain.block.Executed;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

@@ -7,9 +7,9 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Movement;
-import com.jitrace.chain.entry.Packing;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.MovementStatement;
+import com.jitrace.chain.entry.PackingStatement;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -63,16 +63,17 @@ public class RecordedGoodsService {
 
     private About about(List<Statement> statements) {
         // the shipment of a case first takes it off its pallet, which stays
-        boolean moves = statements.stream().anyMatch(Movement.class::isInstance);
+        boolean moves = statements.stream().anyMatch(MovementStatement.class::isInstance);
         Set<String> units = new LinkedHashSet<>();
         // goods that a gate sends back are received and shipped in one record
         Set<BatchItems> items = new LinkedHashSet<>();
         for (Statement statement : statements) {
-            if (statement instanceof Movement movement && movement.goods() instanceof Goods.Loose loose) {
+            if (statement instanceof MovementStatement movement && movement.goods() instanceof EventGoods.Loose loose) {
                 items.addAll(loose.items());
-            } else if (statement instanceof Movement movement && movement.goods() instanceof Goods.OfUnit unit) {
+            } else if (statement instanceof MovementStatement movement
+                    && movement.goods() instanceof EventGoods.OfUnit unit) {
                 units.add(unit.unit());
-            } else if (statement instanceof Packing packing && !moves) {
+            } else if (statement instanceof PackingStatement packing && !moves) {
                 items.addAll(packing.contents().items());
                 packing.contents().units().forEach(units::remove);
                 units.add(packing.unit());

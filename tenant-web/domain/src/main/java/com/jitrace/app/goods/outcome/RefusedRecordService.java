@@ -7,10 +7,10 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Movement;
-import com.jitrace.chain.entry.Packing;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.MovementStatement;
+import com.jitrace.chain.entry.PackingStatement;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -95,11 +95,11 @@ public class RefusedRecordService {
     }
 
     private static Optional<ItemRangeOrUnit> goods(Statement statement) {
-        if (statement instanceof Movement movement) {
-            return movement.goods() instanceof Goods.Loose loose
+        if (statement instanceof MovementStatement movement) {
+            return movement.goods() instanceof EventGoods.Loose loose
                     ? Optional.of(stretch(loose.items()))
-                    : Optional.of(ItemRangeOrUnit.unit(((Goods.OfUnit) movement.goods()).unit()));
-        } else if (statement instanceof Packing packing) {
+                    : Optional.of(ItemRangeOrUnit.unit(((EventGoods.OfUnit) movement.goods()).unit()));
+        } else if (statement instanceof PackingStatement packing) {
             return packing.contents().items().isEmpty()
                     ? Optional.of(
                             ItemRangeOrUnit.unit(packing.contents().units().get(0)))
@@ -110,7 +110,7 @@ public class RefusedRecordService {
 
     /** The range from the first to the last item of the first batch. */
     private static ItemRangeOrUnit stretch(List<BatchItems> items) {
-        Ranges ranges = items.get(0).ranges();
+        IndexRanges ranges = items.get(0).ranges();
         return ItemRangeOrUnit.items(
                 items.get(0).batch(), ranges.ranges().get(0).first(), ranges.last());
     }

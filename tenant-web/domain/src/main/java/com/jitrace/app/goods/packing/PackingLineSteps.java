@@ -3,12 +3,12 @@ package com.jitrace.app.goods.packing;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.movement.ValidatedSteps;
-import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.movement.step.MovementStep;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.unit.UnitNumber;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -37,8 +37,8 @@ record PackingLineSteps(List<PackedItem> items, Map<Code, IssuedItem> own, Optio
                 return checked;
             }
             // cases are refused because their lot is, so lots are divided first
-            if (refused.stream().anyMatch(step -> step.act() == Act.RELEASE)) {
-                refused.removeIf(step -> step.act() != Act.RELEASE);
+            if (refused.stream().anyMatch(step -> step.act() == AuthorisedAct.RELEASE)) {
+                refused.removeIf(step -> step.act() != AuthorisedAct.RELEASE);
             }
             Map<Code, Integer> lines = items.stream().collect(Collectors.toMap(PackedItem::code, PackedItem::line));
             steps = steps.stream()
@@ -69,7 +69,8 @@ record PackingLineSteps(List<PackedItem> items, Map<Code, IssuedItem> own, Optio
     }
 
     static MovementStep onPallet(int row, UnitNumber inCase, UnitNumber pallet, Optional<PlaceInput> where) {
-        return new MovementStep(row, StepAction.Pack.into(pallet.value()), GoodsSelection.Found.ofUnit(inCase.value()), where);
+        return new MovementStep(
+                row, StepAction.Pack.into(pallet.value()), GoodsSelection.Found.ofUnit(inCase.value()), where);
     }
 
     private Collection<List<PackedItem>> grouped(Function<PackedItem, Object> key) {

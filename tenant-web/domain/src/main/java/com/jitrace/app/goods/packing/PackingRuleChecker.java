@@ -3,10 +3,10 @@ package com.jitrace.app.goods.packing;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.movement.ValidatedSteps;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.ValidatedSteps;
 import com.jitrace.app.goods.movement.step.MovementStep;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.MovementBlockReason;
@@ -123,12 +123,14 @@ class PackingRuleChecker {
     }
 
     /** Why one item cannot be packed, before its case has a number. A station releases only with its own lot. */
-    Optional<MovementRefusal> ofItem(IssuedItem item, StepAction.Release release, String lot, Optional<PlaceInput> where) {
+    Optional<MovementRefusal> ofItem(
+            IssuedItem item, StepAction.Release release, String lot, Optional<PlaceInput> where) {
 
         GoodsSelection one = GoodsSelection.Found.of(item);
-        StepAction anyCase = new StepAction.Pack(unitOfWork.newId(), StepAction.Pack.Target.NEW, Optional.empty(), false);
-        ValidatedSteps checked =
-                movementService.check(List.of(new MovementStep(1, release, one, where), new MovementStep(1, anyCase, one, where)));
+        StepAction anyCase =
+                new StepAction.Pack(unitOfWork.newId(), StepAction.Pack.Target.NEW, Optional.empty(), false);
+        ValidatedSteps checked = movementService.check(
+                List.of(new MovementStep(1, release, one, where), new MovementStep(1, anyCase, one, where)));
         List<MovementRefusal> refusals = new ArrayList<>(refusals(checked).values());
         if (checked.refused().isEmpty() && lot.isEmpty()) {
             release.lot()

@@ -5,18 +5,18 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.movement.ValidatedSteps;
 import com.jitrace.app.goods.movement.MovementRoles;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.ValidatedSteps;
 import com.jitrace.app.goods.movement.step.LabelLotDateReader;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -70,7 +70,7 @@ public class ScanPackingService {
     }
 
     public List<MovementRefusal> start(PackingStation.Setup setup) {
-        if (!movementRoles.allow(Act.RELEASE)) {
+        if (!movementRoles.allow(AuthorisedAct.RELEASE)) {
             return refused("line.no-right");
         } else if (setup.itemsPerCase() < 1
                 || setup.itemsPerCase() > PackingStation.ITEMS_PER_CASE_MAX

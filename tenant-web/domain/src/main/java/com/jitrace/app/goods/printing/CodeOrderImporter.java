@@ -18,9 +18,9 @@ import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.CsvLine;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.MappedTable.FieldRow;
-import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.LocalisableMessage;
@@ -122,8 +122,9 @@ public class CodeOrderImporter implements Importer {
         List<MultiProductCodeOrderService.OrderLine> lines = check.wholeRows().stream()
                 .flatMap(row -> line(row, labels, check).stream())
                 .toList();
-        long count =
-                lines.stream().mapToLong(MultiProductCodeOrderService.OrderLine::count).sum();
+        long count = lines.stream()
+                .mapToLong(MultiProductCodeOrderService.OrderLine::count)
+                .sum();
         long left = codeOrderService.left();
         if (count > left) {
             check.fault(FieldFault.of(QUANTITY, "order.licence", left));

@@ -5,8 +5,8 @@ import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Movement;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.MovementStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -42,10 +42,10 @@ class CodeStateSorter {
         return outbox.allOnTheirWay(List.of(), PENDING_ROWS_MAX)
                 .map(rows -> ItemSet.ofItems(rows.stream()
                         .flatMap(row -> row.statements().stream())
-                        .flatMap(statement ->
-                                statement instanceof Movement movement && movement.goods() instanceof Goods.Loose loose
-                                        ? loose.items().stream()
-                                        : Stream.empty())
+                        .flatMap(statement -> statement instanceof MovementStatement movement
+                                        && movement.goods() instanceof EventGoods.Loose loose
+                                ? loose.items().stream()
+                                : Stream.empty())
                         .toList()))
                 .map(pending -> having(order.ref(), order.span(), ItemState.ISSUED)
                         .and(order.items())

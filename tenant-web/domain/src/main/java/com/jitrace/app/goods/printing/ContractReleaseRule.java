@@ -12,7 +12,7 @@ import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -45,8 +45,8 @@ class ContractReleaseRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, Act act) {
-        return procedure == Movement.Procedure.PLAIN && act == Act.RELEASE;
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
+        return procedure == Movement.Procedure.PLAIN && act == AuthorisedAct.RELEASE;
     }
 
     @Override

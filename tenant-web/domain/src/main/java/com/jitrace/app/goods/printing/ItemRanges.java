@@ -3,8 +3,8 @@ package com.jitrace.app.goods.printing;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Limits;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.entry.IndexRanges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,7 +24,7 @@ final class ItemRanges {
     static ItemSet parse(String ref, String text) {
         return ItemSet.ofItems(Stream.of(text.split(",", -1))
                 .filter(range -> !range.isEmpty())
-                .map(range -> new BatchItems(ref, Ranges.parse(range)))
+                .map(range -> new BatchItems(ref, IndexRanges.parse(range)))
                 .toList());
     }
 
@@ -37,7 +37,7 @@ final class ItemRanges {
             while (first <= stretch.span().last()) {
                 if (room == 0 || portions.getLast().size() == PORTION_RANGES_MAX) {
                     portions.add(new ArrayList<>());
-                    room = Limits.ENTRY_ITEMS_MAX;
+                    room = ChainLimits.ENTRY_ITEMS_MAX;
                 }
                 int taken = Math.min(room, stretch.span().last() - first + 1);
                 portions.getLast().add(new GoodsSelection.Range(stretch.ref(), first, first + taken - 1));

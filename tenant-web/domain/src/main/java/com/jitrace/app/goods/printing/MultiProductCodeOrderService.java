@@ -134,7 +134,8 @@ class MultiProductCodeOrderService {
                                 .collect(Collectors.joining("; ", "", byBatch.size() > NAMED_MAX ? "; …" : "")))
                 .with("secret", labels.design().has(LabelDesign.LabelPart.HIDDEN_CODE) ? 1 : 0);
         String approval = approvalService
-                .ask(new ApprovalQuestion(MultiProductPrintApprovalHandler.KIND, String.valueOf(byBatch.size()), question))
+                .ask(new ApprovalQuestion(
+                        MultiProductPrintApprovalHandler.KIND, String.valueOf(byBatch.size()), question))
                 .id();
         Instant now = Instant.ofEpochMilli(unitOfWork.now());
         byBatch.forEach((ref, line) -> printOrderRepository.add(new PrintOrderEntity(

@@ -8,8 +8,8 @@ import com.jitrace.app.organisation.event.DomainEvent;
  * @param change tells it from other steps of the same kind
  * @param printer a partner's party, or ""
  */
-public record PrintOrderChangedEvent(String change, String order, String batch, String printer, PrintOrder.PrintState state)
-        implements DomainEvent {
+public record PrintOrderChangedEvent(
+        String change, String order, String batch, String printer, PrintOrder.PrintState state) implements DomainEvent {
     public static final String TYPE = "print-order.changed";
 
     @Override

@@ -9,9 +9,9 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.BatchQueries;
-import com.jitrace.chain.entry.Cancel;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.CancelStatement;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -109,8 +109,9 @@ public class PrintReportService {
             String party = batchQueries.batchOf(order.ref()).brand();
             List<Long> submissions = new ArrayList<>();
             for (GoodsSelection.OfRanges portion : ItemRanges.portions(unused.get())) {
-                Cancel cancel = new Cancel(
-                        new Goods.Loose(portion.items()), Details.none().withAt(printOrderAccess.now()));
+                CancelStatement cancel = new CancelStatement(
+                        new EventGoods.Loose(portion.items()),
+                        EventDetails.none().withAt(printOrderAccess.now()));
                 submissions.add(outbox.add(order.brand(), party, "cancel", printOrderAccess.user(), List.of(cancel)));
             }
             if (order.state() != PrintOrder.PrintState.CLOSED) {

@@ -7,18 +7,18 @@ import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.text.DayParser;
-import com.jitrace.chain.entry.Act;
-import com.jitrace.chain.entry.Assemble;
+import com.jitrace.chain.entry.AssembleStatement;
+import com.jitrace.chain.entry.AssemblyStatement;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Building;
-import com.jitrace.chain.entry.Commission;
-import com.jitrace.chain.entry.Destroy;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Disassemble;
+import com.jitrace.chain.entry.CommissionStatement;
+import com.jitrace.chain.entry.CountedPartsStatement;
+import com.jitrace.chain.entry.DestroyStatement;
+import com.jitrace.chain.entry.DisassembleStatement;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.ItemName;
-import com.jitrace.chain.entry.Ranges;
 import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.entry.Stock;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.LocalDate;
@@ -59,8 +59,9 @@ public class AssemblyRecorder {
      * @param typed an amount as a person wrote it, in place of the quantity; or ""
      * @param expires the last day of an own lot as it was typed, or ""
      */
-    public record Flow(Stock.Flow way, long quantity, Optional<String> to, String typed, String expires) {
-        public Flow(Stock.Flow way, long quantity, Optional<String> to) {
+    public record Flow(
+            CountedPartsStatement.Flow way, long quantity, Optional<String> to, String typed, String expires) {
+        public Flow(CountedPartsStatement.Flow way, long quantity, Optional<String> to) {
             this(way, quantity, to, "", "");
         }
 
@@ -87,7 +88,7 @@ public class AssemblyRecorder {
             return indices.entrySet().stream()
                     .map(e -> new BatchItems(
                             e.getKey(),
-                            Ranges.ofIndices(e.getValue().stream()
+                            IndexRanges.ofIndices(e.getValue().stream()
                                     .mapToInt(Integer::intValue)
                                     .toArray())))
                     .toList();
@@ -116,7 +117,7 @@ public class AssemblyRecorder {
      * @param item the share that names the item
      */
     public RecordingResult build(
-            SignedInUser who, Act act, Optional<PlaceInput> where, SelectionBrandShare item, Work work) {
+            SignedInUser who, AuthorisedAct act, Optional<PlaceInput> where, SelectionBrandShare item, Work work) {
         SelectionBrandShare share = new SelectionBrandShare(
                 item.party(),
                 item.own(),
@@ -124,18 +125,19 @@ public class AssemblyRecorder {
                 work.products(),
                 work.parts().size());
         ItemName name = new ItemName(work.item().ref(), work.item().index());
-        Building.Parts parts = new Building.Parts(
+        AssemblyStatement.Parts parts = new AssemblyStatement.Parts(
                 work.items(),
                 work.counted().stream()
                         .sorted(Comparator.comparing(Amount::lot))
-                        .map(some -> new Building.Quantity(some.lot(), some.quantity()))
+                        .map(some -> new AssemblyStatement.Quantity(some.lot(), some.quantity()))
                         .toList());
         return eventRecorder.write(who, eventRecorder.now(act, where), List.of(share), (one, details) -> {
             work.alongside().run();
-            Statement built =
-                    act == Act.ASSEMBLE ? new Assemble(name, parts, details) : new Disassemble(name, parts, details);
+            Statement built = act == AuthorisedAct.ASSEMBLE
+                    ? new AssembleStatement(name, parts, details)
+                    : new DisassembleStatement(name, parts, details);
             return work.item().state().status().equals(ItemState.ISSUED)
-                    ? List.of(new Commission(one.goods(), Optional.empty(), details), built)
+                    ? List.of(new CommissionStatement(one.goods(), Optional.empty(), details), built)
                     : List.of(built);
         });
     }
@@ -143,9 +145,9 @@ public class AssemblyRecorder {
     public RecordingResult scrap(SignedInUser who, Optional<PlaceInput> where, List<SelectionBrandShare> items) {
         return eventRecorder.write(
                 who,
-                eventRecorder.now(Act.DESTROY, where),
+                eventRecorder.now(AuthorisedAct.DESTROY, where),
                 items,
-                (share, details) -> List.of(new Destroy(share.goods(), details)));
+                (share, details) -> List.of(new DestroyStatement(share.goods(), details)));
     }
 
     /** @param lot its id on the chain */
@@ -153,7 +155,7 @@ public class AssemblyRecorder {
             SignedInUser who, Optional<PlaceInput> where, SelectionBrandShare pieces, String lot, Flow flow) {
         return eventRecorder.write(
                 who,
-                eventRecorder.now(Act.STOCK, where),
+                eventRecorder.now(AuthorisedAct.STOCK, where),
                 List.of(pieces),
                 (share, details) -> List.of(stock(lot, flow, details)));
     }
@@ -161,18 +163,19 @@ public class AssemblyRecorder {
     /** The same for a lot of the share's one product, by its printed label; a label that is not known yet opens a new lot. */
     public RecordingResult countLabelled(
             SignedInUser who, Optional<PlaceInput> where, SelectionBrandShare pieces, String label, Flow flow) {
-        return eventRecorder.write(who, eventRecorder.now(Act.STOCK, where), List.of(pieces), (share, details) -> {
-            LotRepository.Named named =
-                    lotRepository.named(share.products().iterator().next(), label);
-            List<Statement> all = new ArrayList<>();
-            named.opening().ifPresent(all::add);
-            lotRepository.addDays(named.id(), new LotDates(Optional.empty(), flow.lastDay(), Optional.empty()));
-            all.add(stock(named.id(), flow, details));
-            return all;
-        });
+        return eventRecorder.write(
+                who, eventRecorder.now(AuthorisedAct.STOCK, where), List.of(pieces), (share, details) -> {
+                    LotRepository.Named named =
+                            lotRepository.named(share.products().iterator().next(), label);
+                    List<Statement> all = new ArrayList<>();
+                    named.opening().ifPresent(all::add);
+                    lotRepository.addDays(named.id(), new LotDates(Optional.empty(), flow.lastDay(), Optional.empty()));
+                    all.add(stock(named.id(), flow, details));
+                    return all;
+                });
     }
 
-    private static Stock stock(String lot, Flow flow, Details details) {
-        return new Stock(lot, flow.way(), flow.quantity(), flow.to(), details);
+    private static CountedPartsStatement stock(String lot, Flow flow, EventDetails details) {
+        return new CountedPartsStatement(lot, flow.way(), flow.quantity(), flow.to(), details);
     }
 }

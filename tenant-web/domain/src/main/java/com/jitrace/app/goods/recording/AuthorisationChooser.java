@@ -7,8 +7,8 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.Act;
-import com.jitrace.chain.entry.Reason;
+import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.RefusalReason;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -23,8 +23,12 @@ public class AuthorisationChooser {
     static final String NEVER_AUTHORISED = "capture.not-authorised";
 
     /** The refusals for an authorisation that does not fit, from the worst fit to the best. */
-    private static final List<Reason> MISFITS =
-            List.of(Reason.AUTH_REVOKED, Reason.AUTH_TIME, Reason.AUTH_ACT, Reason.AUTH_PRODUCT, Reason.AUTH_REGION);
+    private static final List<RefusalReason> MISFITS = List.of(
+            RefusalReason.AUTH_REVOKED,
+            RefusalReason.AUTH_TIME,
+            RefusalReason.AUTH_ACT,
+            RefusalReason.AUTH_PRODUCT,
+            RefusalReason.AUTH_REGION);
 
     private final ReadModelQueries readModelQueries;
     private final QueryCache cache;
@@ -38,7 +42,7 @@ public class AuthorisationChooser {
     }
 
     /** The authorisation that fits best; empty when the party never had one. */
-    Optional<CertifiedAuthorisation> best(Act act, Optional<PlaceInput> where, SelectionBrandShare share) {
+    Optional<CertifiedAuthorisation> best(AuthorisedAct act, Optional<PlaceInput> where, SelectionBrandShare share) {
         RequiredScope scope = new RequiredScope(act, share.products(), where, clock.millis());
         String party = share.party().id();
         return cache.ifPresent(ReadModelQueries.AUTHORISATIONS, List.of())
@@ -48,11 +52,12 @@ public class AuthorisationChooser {
     }
 
     /** Why the validators would refuse this act; empty when this organisation knows no reason. */
-    public Optional<MovementRefusal> refusal(Act act, Optional<PlaceInput> where, SelectionBrandShare share) {
+    public Optional<MovementRefusal> refusal(AuthorisedAct act, Optional<PlaceInput> where, SelectionBrandShare share) {
         return share.own() ? Optional.empty() : refusal(act, where, share.party(), share.products());
     }
 
-    Optional<MovementRefusal> refusal(Act act, Optional<PlaceInput> where, Party partner, Set<String> products) {
+    Optional<MovementRefusal> refusal(
+            AuthorisedAct act, Optional<PlaceInput> where, Party partner, Set<String> products) {
         return refusal(
                 cache.get(
                         ReadModelQueries.AUTHORISATIONS,
@@ -81,14 +86,14 @@ public class AuthorisationChooser {
                 "",
                 "refusal." + MISFITS.get(fit).name(),
                 Optional.empty(),
-                MISFITS.get(fit) == Reason.AUTH_REGION
+                MISFITS.get(fit) == RefusalReason.AUTH_REGION
                         ? Optional.of(new UnauthorisedRegion(
                                 scope.where().map(PlaceInput::region).orElse(""), allowed))
                         : Optional.empty()));
     }
 
     /** What an authorisation has to cover. */
-    record RequiredScope(Act act, Set<String> products, Optional<PlaceInput> where, long time) {}
+    record RequiredScope(AuthorisedAct act, Set<String> products, Optional<PlaceInput> where, long time) {}
 
     /** The authorisation that fits best, the newest among equals; empty when the party never had one. */
     static Optional<CertifiedAuthorisation> authorisation(

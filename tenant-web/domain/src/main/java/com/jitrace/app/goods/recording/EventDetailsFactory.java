@@ -6,10 +6,10 @@ import com.jitrace.app.sync.document.CommitmentFactory;
 import com.jitrace.app.sync.document.CommitmentOpening;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Place;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventPlace;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.LocalDate;
@@ -38,9 +38,9 @@ class EventDetailsFactory {
     }
 
     /** The details of every statement about this share; empty when the party never had an authorisation. */
-    Optional<Details> of(EventRecorder.Event event, SelectionBrandShare share) {
+    Optional<EventDetails> of(EventRecorder.Event event, SelectionBrandShare share) {
         Series series = series();
-        Optional<Details> details = series.of(event, share);
+        Optional<EventDetails> details = series.of(event, share);
         commitmentOpeningRepository.insertMissing(series.openings());
         return details;
     }
@@ -53,13 +53,13 @@ class EventDetailsFactory {
     final class Series {
 
         private final List<CommitmentOpening> openings = new ArrayList<>();
-        private final Map<List<Object>, Details> byEventAndParty = new HashMap<>();
+        private final Map<List<Object>, EventDetails> byEventAndParty = new HashMap<>();
         private final Map<List<Object>, Optional<CertifiedAuthorisation>> chosen = new HashMap<>();
 
         private Series() {}
 
-        Optional<Details> of(EventRecorder.Event event, SelectionBrandShare share) {
-            Details details =
+        Optional<EventDetails> of(EventRecorder.Event event, SelectionBrandShare share) {
+            EventDetails details =
                     byEventAndParty.computeIfAbsent(List.of(event, share.party().id()), first -> details(event));
             return share.own()
                     ? Optional.of(details)
@@ -73,10 +73,12 @@ class EventDetailsFactory {
                             .map(authorisation -> under(authorisation, details, event));
         }
 
-        private Details under(CertifiedAuthorisation authorisation, Details details, EventRecorder.Event event) {
+        private EventDetails under(
+                CertifiedAuthorisation authorisation, EventDetails details, EventRecorder.Event event) {
             return details.place()
                     .flatMap(place -> event.where()
-                            .map(where -> new Place(place.country(), where.codeUnder(authorisation), place.open())))
+                            .map(where ->
+                                    new EventPlace(place.country(), where.codeUnder(authorisation), place.open())))
                     .map(details::withPlace)
                     .orElse(details)
                     .withAuth(authorisation.id());
@@ -86,8 +88,8 @@ class EventDetailsFactory {
             return List.copyOf(openings);
         }
 
-        private Details details(EventRecorder.Event event) {
-            return new Details(
+        private EventDetails details(EventRecorder.Event event) {
+            return new EventDetails(
                     Optional.empty(),
                     Optional.of(event.at()),
                     event.where().map(where -> place(where, event)),
@@ -95,13 +97,15 @@ class EventDetailsFactory {
         }
 
         /** Without a commitment a sale has the day of UTC (docs/spec/proof.md), so it gets one whenever its own day is another. */
-        private Place place(PlaceInput where, EventRecorder.Event event) {
-            Place coarse = Place.of(where.region());
+        private EventPlace place(PlaceInput where, EventRecorder.Event event) {
+            EventPlace coarse = EventPlace.of(where.region());
             LocalDate day = event.earlierDay().orElse(TimeZones.day(event.at(), where.region()));
-            if (where.city().isEmpty() && (event.act() != Act.SELL || day.equals(TimeZones.day(event.at(), "")))) {
+            if (where.city().isEmpty()
+                    && (event.act() != AuthorisedAct.SELL || day.equals(TimeZones.day(event.at(), "")))) {
                 return coarse;
             }
-            return new Place(coarse.country(), coarse.region(), Optional.of(commit(where.content(day.toString()))));
+            return new EventPlace(
+                    coarse.country(), coarse.region(), Optional.of(commit(where.content(day.toString()))));
         }
 
         private String commit(CanonicalJson value) {

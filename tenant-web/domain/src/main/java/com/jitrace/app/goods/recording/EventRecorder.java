@@ -1,20 +1,20 @@
 package com.jitrace.app.goods.recording;
 
 import com.jitrace.app.goods.custody.WholeUnitFinder;
-import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.expected.ExpectedGoodsReader;
+import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Packing;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.PackingStatement;
 import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.entry.Unpack;
+import com.jitrace.chain.entry.UnpackStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -35,7 +35,7 @@ public class EventRecorder {
     /** Builds the statements for one brand's share. */
     @FunctionalInterface
     public interface StatementFactory {
-        List<Statement> statements(SelectionBrandShare share, Details details);
+        List<Statement> statements(SelectionBrandShare share, EventDetails details);
     }
 
     /**
@@ -46,12 +46,12 @@ public class EventRecorder {
      * @param earlierDay of a sale that is older than an entry's time may be; its place commits to that day
      */
     public record Event(
-            Act act,
+            AuthorisedAct act,
             Optional<PlaceInput> where,
             long at,
             Optional<CanonicalJson> document,
             Optional<LocalDate> earlierDay) {
-        public Event(Act act, Optional<PlaceInput> where, long at, Optional<CanonicalJson> document) {
+        public Event(AuthorisedAct act, Optional<PlaceInput> where, long at, Optional<CanonicalJson> document) {
             this(act, where, at, document, Optional.empty());
         }
     }
@@ -79,7 +79,7 @@ public class EventRecorder {
         this.commitmentOpeningRepository = commitmentOpeningRepository;
     }
 
-    public Event now(Act act, Optional<PlaceInput> where) {
+    public Event now(AuthorisedAct act, Optional<PlaceInput> where) {
         return new Event(act, where, clock.millis(), Optional.empty());
     }
 
@@ -94,7 +94,7 @@ public class EventRecorder {
             return new RecordingResult.NotRecorded(List.of(new MovementRefusal("", GateOnlyProducts.ONLY_AT_GATE)));
         }
         Entries entries = begin(event.act().written());
-        if (event.act() == Act.SHIP || event.act() == Act.RECEIVE) {
+        if (event.act() == AuthorisedAct.SHIP || event.act() == AuthorisedAct.RECEIVE) {
             PendingGoodsState goods = reader.read(new ExpectedGoodsReader.Wanted(
                     SelectionBrandShare.itemsOf(shares), SelectionBrandShare.unitsOf(shares), true));
             new WholeUnitFinder(goods, event.act(), shares)
@@ -107,8 +107,8 @@ public class EventRecorder {
     }
 
     /** The pallet off which a case is taken before it is shipped alone. */
-    public static Optional<String> palletLeft(PendingGoodsState goods, Act act, SelectionBrandShare share) {
-        return share.unit().map(goods::around).filter(pallet -> act == Act.SHIP && !pallet.isEmpty());
+    public static Optional<String> palletLeft(PendingGoodsState goods, AuthorisedAct act, SelectionBrandShare share) {
+        return share.unit().map(goods::around).filter(pallet -> act == AuthorisedAct.SHIP && !pallet.isEmpty());
     }
 
     /** @param subject the kind of decision, as users see it in the outbox */
@@ -151,16 +151,16 @@ public class EventRecorder {
 
         /** @param pallet see {@link #palletLeft} */
         public void add(Event event, SelectionBrandShare share, Optional<String> pallet, StatementFactory factory) {
-            Optional<Details> found = details.of(event, share);
+            Optional<EventDetails> found = details.of(event, share);
             if (found.isEmpty()) {
                 neverAuthorised = true;
                 return;
             }
             List<Statement> statements = new ArrayList<>();
-            pallet.ifPresent(around -> statements.add(new Unpack(
+            pallet.ifPresent(around -> statements.add(new UnpackStatement(
                     around,
-                    Packing.Contents.of(share.unit().orElseThrow()),
-                    details.of(new Event(Act.UNPACK, event.where(), event.at(), Optional.empty()), share)
+                    PackingStatement.Contents.of(share.unit().orElseThrow()),
+                    details.of(new Event(AuthorisedAct.UNPACK, event.where(), event.at(), Optional.empty()), share)
                             .orElseThrow())));
             statements.addAll(factory.statements(share, found.get()));
             byParty.computeIfAbsent(share.party().id(), party -> new StatementSplitter())
@@ -195,8 +195,8 @@ public class EventRecorder {
     }
 
     /** Products with a receiving gate may be received only there. */
-    public boolean isForGate(Act act, List<SelectionBrandShare> shares) {
-        return act == Act.RECEIVE
+    public boolean isForGate(AuthorisedAct act, List<SelectionBrandShare> shares) {
+        return act == AuthorisedAct.RECEIVE
                 && gated.any(shares.stream()
                         .flatMap(share -> share.products().stream())
                         .collect(Collectors.toSet()));

@@ -12,13 +12,13 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Commission;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.CommissionStatement;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -90,7 +90,7 @@ public class PartCommissioner {
         return role.own()
                 ? Optional.empty()
                 : authorisationChooser
-                        .refusal(Act.COMMISSION, where, role.party(), Set.of(role.product()))
+                        .refusal(AuthorisedAct.COMMISSION, where, role.party(), Set.of(role.product()))
                         .flatMap(MovementRefusal::region);
     }
 
@@ -100,33 +100,34 @@ public class PartCommissioner {
         SelectionBrandShare share = new SelectionBrandShare(
                 role.party(),
                 role.own(),
-                new Goods.Loose(items.subList(0, 1)),
+                new EventGoods.Loose(items.subList(0, 1)),
                 Set.of(role.product()),
                 pieces.stream().mapToInt(Piece::count).sum());
-        Optional<Details> details = eventDetailsFactory.of(eventRecorder.now(Act.COMMISSION, where), share);
+        Optional<EventDetails> details =
+                eventDetailsFactory.of(eventRecorder.now(AuthorisedAct.COMMISSION, where), share);
         if (details.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(outbox.add(
                 who.organisation(),
                 role.party().id(),
-                Act.COMMISSION.written(),
+                AuthorisedAct.COMMISSION.written(),
                 who,
                 entries(role.party().id(), pieces, details.get())));
     }
 
     /** The entries for one batch. Nobody may sign for a supplier, so its customer ships a delivery to itself. */
-    public static List<Statement> entries(String signer, List<Piece> pieces, Details details) {
+    public static List<Statement> entries(String signer, List<Piece> pieces, EventDetails details) {
         List<Statement> statements = new ArrayList<>();
-        pieces.forEach(piece -> statements.add(new Commission(
-                new Goods.Loose(List.of(items(piece))), Optional.empty(), details.withDoc(piece.doc()))));
+        pieces.forEach(piece -> statements.add(new CommissionStatement(
+                new EventGoods.Loose(List.of(items(piece))), Optional.empty(), details.withDoc(piece.doc()))));
         ItemListJoiner.portions(ItemListJoiner.joined(
                         pieces.stream().filter(Piece::isDelivery).map(PartCommissioner::items)))
-                .forEach(some -> statements.add(new Ship(new Goods.Loose(some), signer, details)));
+                .forEach(some -> statements.add(new ShipStatement(new EventGoods.Loose(some), signer, details)));
         return statements;
     }
 
     private static BatchItems items(Piece piece) {
-        return new BatchItems(piece.ref(), Ranges.of(piece.first(), piece.last()));
+        return new BatchItems(piece.ref(), IndexRanges.of(piece.first(), piece.last()));
     }
 }

@@ -1,10 +1,10 @@
 package com.jitrace.app.goods.recording;
 
 import com.jitrace.app.goods.expected.ItemListJoiner;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Limits;
-import com.jitrace.chain.entry.Movement;
-import com.jitrace.chain.entry.Packing;
+import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.MovementStatement;
+import com.jitrace.chain.entry.PackingStatement;
 import com.jitrace.chain.entry.Statement;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ final class StatementSplitter {
         if (end < 0
                 || all.get(end).size() + together.size() > STATEMENTS_MAX
                 || names + moreNames > NAMES_MAX
-                || touches + more > Limits.ENTRY_ITEMS_MAX) {
+                || touches + more > ChainLimits.ENTRY_ITEMS_MAX) {
             all.add(new ArrayList<>(together));
             touches = more;
             names = moreNames;
@@ -39,11 +39,11 @@ final class StatementSplitter {
     }
 
     private static int names(Statement statement) {
-        if (statement instanceof Packing packing) {
+        if (statement instanceof PackingStatement packing) {
             return ItemListJoiner.ranges(packing.contents().items())
                     + packing.contents().units().size();
         }
-        return statement instanceof Movement movement && movement.goods() instanceof Goods.Loose loose
+        return statement instanceof MovementStatement movement && movement.goods() instanceof EventGoods.Loose loose
                 ? ItemListJoiner.ranges(loose.items())
                 : 1;
     }

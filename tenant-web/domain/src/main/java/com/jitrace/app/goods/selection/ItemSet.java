@@ -2,7 +2,7 @@ package com.jitrace.app.goods.selection;
 
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.IndexRanges;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -119,7 +119,7 @@ public final class ItemSet {
     public List<BatchItems> items() {
         return byRef.entrySet().stream()
                 .map(e -> new BatchItems(
-                        e.getKey(), Ranges.ofIndices(e.getValue().stream().toArray())))
+                        e.getKey(), IndexRanges.ofIndices(e.getValue().stream().toArray())))
                 .toList();
     }
 }

@@ -8,7 +8,7 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.IndexRanges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ public final class SelectedItems {
 
     private final Map<OrganisationId, Map<String, TreeSet<Integer>>> indices =
             new TreeMap<>(java.util.Comparator.comparing(OrganisationId::value));
-    private final Map<OrganisationId, Map<String, Ranges>> ranges =
+    private final Map<OrganisationId, Map<String, IndexRanges>> ranges =
             new TreeMap<>(java.util.Comparator.comparing(OrganisationId::value));
     private final Map<OrganisationId, Set<String>> products =
             new TreeMap<>(java.util.Comparator.comparing(OrganisationId::value));
@@ -133,7 +133,7 @@ public final class SelectedItems {
         }
     }
 
-    private void add(IssuedBatch batch, Ranges items) {
+    private void add(IssuedBatch batch, IndexRanges items) {
         ranges.computeIfAbsent(batch.brand(), brand -> new TreeMap<>()).put(batch.ref(), items);
         products.computeIfAbsent(batch.brand(), brand -> new TreeSet<>()).add(batch.productId());
     }
@@ -147,7 +147,7 @@ public final class SelectedItems {
                 || range.last() >= batch.get().batchCount()) {
             refusals.add(new MovementRefusal(range.ref(), "capture.range"));
         } else {
-            add(batch.get(), Ranges.of(range.first(), range.last()));
+            add(batch.get(), IndexRanges.of(range.first(), range.last()));
         }
     }
 
@@ -158,11 +158,11 @@ public final class SelectedItems {
     Map<OrganisationId, OfBrand> byBrand() {
         Map<OrganisationId, OfBrand> out = new TreeMap<>(java.util.Comparator.comparing(OrganisationId::value));
         products.forEach((brand, ofBrand) -> {
-            Map<String, Ranges> all = new TreeMap<>(ranges.getOrDefault(brand, Map.of()));
+            Map<String, IndexRanges> all = new TreeMap<>(ranges.getOrDefault(brand, Map.of()));
             indices.getOrDefault(brand, Map.of())
                     .forEach((ref, some) -> all.put(
                             ref,
-                            Ranges.ofIndices(
+                            IndexRanges.ofIndices(
                                     some.stream().mapToInt(Integer::intValue).toArray())));
             List<BatchItems> items = all.entrySet().stream()
                     .map(e -> new BatchItems(e.getKey(), e.getValue()))

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.selection;
 import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.EventGoods;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,10 +19,10 @@ import java.util.stream.Collectors;
  * @param products the products of the items
  * @param count number of items
  */
-public record SelectionBrandShare(Party party, boolean own, Goods goods, Set<String> products, int count) {
+public record SelectionBrandShare(Party party, boolean own, EventGoods goods, Set<String> products, int count) {
     /** The items by their names; empty for a unit. */
     public List<BatchItems> items() {
-        return goods instanceof Goods.Loose loose ? loose.items() : List.of();
+        return goods instanceof EventGoods.Loose loose ? loose.items() : List.of();
     }
 
     /** The items that the shares name one by one. */
@@ -35,15 +35,15 @@ public record SelectionBrandShare(Party party, boolean own, Goods goods, Set<Str
     public static List<String> unitsOf(List<SelectionBrandShare> parts) {
         return parts.stream()
                 .map(SelectionBrandShare::goods)
-                .filter(Goods.OfUnit.class::isInstance)
-                .map(goods -> ((Goods.OfUnit) goods).unit())
+                .filter(EventGoods.OfUnit.class::isInstance)
+                .map(goods -> ((EventGoods.OfUnit) goods).unit())
                 .distinct()
                 .sorted()
                 .toList();
     }
 
     /** Joins several shares of one brand. The result needs an authorisation that covers every product. */
-    public static SelectionBrandShare together(Goods goods, List<SelectionBrandShare> parts) {
+    public static SelectionBrandShare together(EventGoods goods, List<SelectionBrandShare> parts) {
         Set<String> products = new TreeSet<>();
         parts.forEach(part -> products.addAll(part.products()));
         SelectionBrandShare first = parts.get(0);
@@ -82,7 +82,7 @@ public record SelectionBrandShare(Party party, boolean own, Goods goods, Set<Str
         boolean own = party.tenant().equals(party.organisation());
         return ItemListJoiner.portions(items).stream()
                 .map(some -> new SelectionBrandShare(
-                        party, own, new Goods.Loose(some), products, ItemListJoiner.count(some)))
+                        party, own, new EventGoods.Loose(some), products, ItemListJoiner.count(some)))
                 .toList();
     }
 
@@ -93,11 +93,11 @@ public record SelectionBrandShare(Party party, boolean own, Goods goods, Set<Str
 
     /** The id of the unit that it names. */
     public Optional<String> unit() {
-        return goods instanceof Goods.OfUnit unit ? Optional.of(unit.unit()) : Optional.empty();
+        return goods instanceof EventGoods.OfUnit unit ? Optional.of(unit.unit()) : Optional.empty();
     }
 
     /** The same share with only some of its goods. */
-    public SelectionBrandShare of(Goods some, int items) {
+    public SelectionBrandShare of(EventGoods some, int items) {
         return new SelectionBrandShare(party, own, some, products, items);
     }
 }

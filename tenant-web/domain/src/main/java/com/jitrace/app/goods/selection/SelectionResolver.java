@@ -1,16 +1,16 @@
 package com.jitrace.app.goods.selection;
 
 import com.jitrace.app.goods.code.IssuedBatch;
-import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.expected.ItemListJoiner;
+import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Limits;
+import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.entry.EventGoods;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -87,8 +87,8 @@ public class SelectionResolver {
         List<SelectionBrandShare> shares = new ArrayList<>();
         selected.byBrand().forEach((brand, some) -> {
             if (selection.isScanned()
-                    || (some.count() <= Limits.ENTRY_ITEMS_MAX
-                            && ItemListJoiner.ranges(some.items()) <= Limits.ENTRY_RANGES_MAX)) {
+                    || (some.count() <= ChainLimits.ENTRY_ITEMS_MAX
+                            && ItemListJoiner.ranges(some.items()) <= ChainLimits.ENTRY_RANGES_MAX)) {
                 shares.addAll(SelectionBrandShare.portions(party(self, brand), some.products(), some.items()));
             } else {
                 refusals.add(new MovementRefusal("", "capture.too-much"));
@@ -157,7 +157,7 @@ public class SelectionResolver {
         return content.map(found -> new SelectionBrandShare(
                 party(self, brand),
                 brand.equals(self),
-                Goods.unit(found.unit()),
+                EventGoods.unit(found.unit()),
                 batches.stream().map(IssuedBatch::productId).collect(Collectors.toSet()),
                 ItemListJoiner.count(items)));
     }

@@ -1,14 +1,14 @@
 package com.jitrace.app.goods.selection;
 
-import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.expected.ExpectedGoodsReader;
+import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.EventGoods;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Collection;
@@ -45,7 +45,7 @@ class UnitContentFinder {
     }
 
     List<BatchItems> items(OrganisationId self, SelectionBrandShare share) {
-        return share.goods() instanceof Goods.OfUnit unit
+        return share.goods() instanceof EventGoods.OfUnit unit
                 ? read(self, List.of(unit.unit())).contents(unit.unit())
                 : share.items();
     }

@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.supplied;
 
 import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.ItemName;
-import com.jitrace.chain.entry.Ranges;
 import java.util.BitSet;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
  *
  * @param takenBack the stand-ins whose pairs have ended
  */
-public record SuppliedItemMapping(String ref, Ranges items, String standInRef, BitSet takenBack) {
+public record SuppliedItemMapping(String ref, IndexRanges items, String standInRef, BitSet takenBack) {
 
     /** The index of each stand-in's original. */
     public int[] originals() {
@@ -52,7 +52,7 @@ public record SuppliedItemMapping(String ref, Ranges items, String standInRef, B
     /** Empty for other items, and once the pair has ended. */
     Optional<ItemName> standInOf(int original) {
         int before = 0;
-        for (Ranges.Range range : items.ranges()) {
+        for (IndexRanges.Range range : items.ranges()) {
             if (range.first() <= original && original <= range.last()) {
                 return Optional.of(new ItemName(standInRef, before + original - range.first()))
                         .filter(standIn -> !takenBack.get(standIn.index()));

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.supplied;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.IndexRanges;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
@@ -68,7 +68,7 @@ public class SupplyLinkRepository {
     public static SuppliedItemMapping pairing(ResultSet row) throws SQLException {
         return new SuppliedItemMapping(
                 row.getString("ref"),
-                Ranges.parse(row.getString("items")),
+                IndexRanges.parse(row.getString("items")),
                 row.getString("stand_in_ref"),
                 BitSet.valueOf(row.getBytes("taken_back")));
     }

@@ -61,7 +61,8 @@ class TransportEndListener implements DomainEventListener {
     @Override
     public Set<String> types() {
         return Stream.concat(
-                        Stream.of(TransportChangedEvent.TYPE), ENDING_ACTS.stream().map(act -> "entry." + act))
+                        Stream.of(TransportChangedEvent.TYPE),
+                        ENDING_ACTS.stream().map(act -> "entry." + act))
                 .collect(Collectors.toSet());
     }
 

@@ -224,7 +224,8 @@ public class TransportRepository {
                         JOIN transport_item i ON i.ref = e.ref AND i.first_index <= e.last_index AND i.last_index >= e.first_index
                         JOIN transport t ON t.id = i.transport_id WHERE t.ends_at > ? OR t.received_at = 0""",
                         StockQueries.itemsOfEntries(entries.stream()
-                                .map(event -> event.as(EntryCertifiedEvent.class).entry())
+                                .map(event ->
+                                        event.as(EntryCertifiedEvent.class).entry())
                                 .toList()),
                         now)
                 .texts(session);

@@ -7,9 +7,9 @@ import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.OutboxRepository;
-import com.jitrace.chain.entry.Note;
+import com.jitrace.chain.entry.NoteStatement;
+import com.jitrace.chain.gateway.BatchOutcome;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.Outcome;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -87,12 +87,12 @@ class WaypointAnchorTask implements ScheduledTask {
     /** Changes nothing while the chain has not decided. */
     private void advance(OrganisationId brand, String party, TransportLegRepository.OpenNote note) {
         if (note.outboxId() == 0) {
-            transportLegRepository.markSent(note, outbox.addAgain(brand, party, new Note(note.hash())));
+            transportLegRepository.markSent(note, outbox.addAgain(brand, party, new NoteStatement(note.hash())));
         } else if (outboxRepository.refused(note.outboxId()).isPresent()) {
             transportLegRepository.sendAgainAt(note, unitOfWork.now() + AFTER_REFUSAL.toMillis());
         } else {
             outbox.certified(note.outboxId()).ifPresent(sent -> {
-                if (chain.outcome(sent.batchId()) instanceof Outcome.Final batch) {
+                if (chain.outcome(sent.batchId()) instanceof BatchOutcome.Final batch) {
                     // entries follow their batch's own leaf
                     transportLegRepository.markCertified(note, batch.firstIndex() + 1 + sent.firstEntry());
                 }

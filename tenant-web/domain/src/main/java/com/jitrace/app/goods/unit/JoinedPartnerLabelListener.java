@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.UnitRepository;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.ShipStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -57,8 +57,8 @@ class JoinedPartnerLabelListener implements DomainEventListener {
         // such a shipment may have been submitted before there was anybody to deliver its labels to
         boolean pending = databases.readOnly(brand, () -> outbox.onTheirWay(List.of(), PENDING_ROWS_MAX)).stream()
                 .flatMap(row -> row.statements().stream())
-                .anyMatch(
-                        statement -> statement instanceof Ship ship && ship.to().equals(party));
+                .anyMatch(statement ->
+                        statement instanceof ShipStatement ship && ship.to().equals(party));
         databases.readOnly(brand, () -> unitRepository.onTheWayTo(party)).stream()
                 .collect(Collectors.groupingBy(
                         unit -> unit.custody().custodian(), Collectors.mapping(PackedUnit::id, Collectors.toList())))

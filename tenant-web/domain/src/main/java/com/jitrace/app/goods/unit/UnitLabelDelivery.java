@@ -2,8 +2,8 @@ package com.jitrace.app.goods.unit;
 
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.outbox.PreSubmitDelivery;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -24,14 +24,14 @@ public class UnitLabelDelivery implements PreSubmitDelivery {
 
     @Override
     public boolean concerns(Statement statement) {
-        return statement instanceof Ship ship && ship.goods() instanceof Goods.OfUnit;
+        return statement instanceof ShipStatement ship && ship.goods() instanceof EventGoods.OfUnit;
     }
 
     @Override
     public void deliver(OrganisationId from, OrganisationId tenant, List<Statement> statements) {
         Map<String, List<String>> unitsByAddressee = new LinkedHashMap<>();
         for (Statement statement : statements) {
-            if (statement instanceof Ship ship && ship.goods() instanceof Goods.OfUnit unit) {
+            if (statement instanceof ShipStatement ship && ship.goods() instanceof EventGoods.OfUnit unit) {
                 unitsByAddressee
                         .computeIfAbsent(ship.to(), to -> new ArrayList<>())
                         .add(unit.unit());

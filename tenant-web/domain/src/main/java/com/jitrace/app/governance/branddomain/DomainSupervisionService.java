@@ -55,7 +55,8 @@ public class DomainSupervisionService {
             servedDomainCache.refresh();
             unitOfWork.inDatabaseOf(new OrganisationId(customer.id()), () -> {
                 log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.DOMAIN_REMOVED, name);
-                eventPublisher.publish(new CustomerNewsEvent(unitOfWork.newId(), "domain.removed", name, "domain", false));
+                eventPublisher.publish(
+                        new CustomerNewsEvent(unitOfWork.newId(), "domain.removed", name, "domain", false));
                 return true;
             });
         }

@@ -50,7 +50,8 @@ public class CustomerSuspensionService {
                 customerStateRepository.suspend(new Suspension(
                         suspensionQueries.find().map(Suspension::since).orElseGet(unitOfWork::now), reason.strip()));
                 log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.SUSPENDED, reason.strip());
-                eventPublisher.publish(CustomerNewsEvent.toBrand(unitOfWork.newId(), "customer.suspended", reason.strip()));
+                eventPublisher.publish(
+                        CustomerNewsEvent.toBrand(unitOfWork.newId(), "customer.suspended", reason.strip()));
                 eventPublisher.publish(
                         CustomerNewsEvent.toOperators(unitOfWork.newId(), "customers.suspended", customer.name()));
                 return true;

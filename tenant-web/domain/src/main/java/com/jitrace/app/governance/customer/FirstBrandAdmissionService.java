@@ -73,7 +73,8 @@ public class FirstBrandAdmissionService {
                 .filter(one -> one.about().matches(Pattern.quote(brand.name()) + ", [0-9]+"))
                 .findFirst()
                 .orElseGet(() -> propose(brand));
-        standing(GovernanceProposal.Kind.OPERATOR).forEach(founding -> proposalService.approveAsInstallation(founding.id()));
+        standing(GovernanceProposal.Kind.OPERATOR)
+                .forEach(founding -> proposalService.approveAsInstallation(founding.id()));
         ProposalService.View signed =
                 proposalService.approveAsInstallation(proposal.id()).proposal();
         if (signed.state() != GovernanceProposal.State.SENT) {
@@ -92,7 +93,8 @@ public class FirstBrandAdmissionService {
     private Stream<ProposalService.View> standing(GovernanceProposal.Kind kind) {
         return proposalService.all().stream()
                 .filter(one -> one.kind() == kind
-                        && (one.state() == GovernanceProposal.State.OPEN || one.state() == GovernanceProposal.State.SENT));
+                        && (one.state() == GovernanceProposal.State.OPEN
+                                || one.state() == GovernanceProposal.State.SENT));
     }
 
     /** Without a domain, because consumers read a brand's domain as validated. */

@@ -5,7 +5,7 @@ import com.jitrace.app.sync.outbox.StatementCodec;
 import com.jitrace.app.sync.readmodel.CertificationQueries;
 import com.jitrace.app.sync.readmodel.ItemHistoryQueries;
 import com.jitrace.app.sync.readmodel.RightsQueries;
-import com.jitrace.chain.entry.Licence;
+import com.jitrace.chain.entry.LicenceStatement;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.YearMonth;
@@ -51,8 +51,8 @@ class LicenceUsageQueries {
                 .texts(session)
                 .stream()
                 .flatMap(text -> StatementCodec.read(text).stream())
-                .filter(Licence.class::isInstance)
-                .map(statement -> ((Licence) statement).licence())
+                .filter(LicenceStatement.class::isInstance)
+                .map(statement -> ((LicenceStatement) statement).licence())
                 .toList();
     }
 

@@ -10,10 +10,10 @@ import com.jitrace.app.sync.outbox.HeldDecisionService.HeldDecision;
 import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.sync.readmodel.CertifiedOwnKey;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.chain.entry.Countersign;
-import com.jitrace.chain.entry.Limits;
+import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.entry.CountersignStatement;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.merkle.Tag;
+import com.jitrace.chain.merkle.DomainSeparationTag;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
@@ -92,7 +92,7 @@ public class CountersignatureService {
 
     /** Returns the faults; without any, the decision is on its way to the chain. */
     public List<FieldFault> sign(long submission, long notAfter, String signature) {
-        if (notAfter < unitOfWork.now() || notAfter > Limits.NUMBER_MAX) {
+        if (notAfter < unitOfWork.now() || notAfter > ChainLimits.NUMBER_MAX) {
             return List.of(FieldFault.of("notAfter", "ownkey.expired"));
         }
         return decide(submission, decision -> {
@@ -100,7 +100,7 @@ public class CountersignatureService {
             if (key.isEmpty() || !SignatureVerifier.verify(key.get(), message(decision, notAfter), signature)) {
                 return List.of(FieldFault.of("signature", "ownkey.signature-bad"));
             }
-            heldDecisionService.resume(decision, new Countersign(decision.partyId(), notAfter, signature));
+            heldDecisionService.resume(decision, new CountersignStatement(decision.partyId(), notAfter, signature));
             log.recordInTransaction(
                     unitOfWork.user(), SecurityEvent.Kind.OWN_KEY_SIGNED, decision.subject() + " " + submission);
             return List.of();
@@ -125,8 +125,8 @@ public class CountersignatureService {
     }
 
     private String message(HeldDecision decision, long notAfter) {
-        byte[] content =
-                Countersign.signed(chain.genesis().chainId(), decision.partyId(), decision.statements(), notAfter);
-        return new String(Tag.COUNTERSIGN.before(content), StandardCharsets.UTF_8);
+        byte[] content = CountersignStatement.signed(
+                chain.genesis().chainId(), decision.partyId(), decision.statements(), notAfter);
+        return new String(DomainSeparationTag.COUNTERSIGN.before(content), StandardCharsets.UTF_8);
     }
 }

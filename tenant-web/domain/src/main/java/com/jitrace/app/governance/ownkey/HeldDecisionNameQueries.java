@@ -2,8 +2,8 @@ package com.jitrace.app.governance.ownkey;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.HeldDecisionService;
-import com.jitrace.chain.entry.Authorise;
-import com.jitrace.chain.entry.Issue;
+import com.jitrace.chain.entry.AuthoriseStatement;
+import com.jitrace.chain.entry.IssueCodesStatement;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -39,8 +39,8 @@ class HeldDecisionNameQueries {
 
     private static Stream<String> namedIds(Statement statement) {
         return switch (statement) {
-            case Issue issue -> Stream.of(issue.product());
-            case Authorise grant -> Stream.concat(Stream.of(grant.to()), grant.products().stream());
+            case IssueCodesStatement issue -> Stream.of(issue.product());
+            case AuthoriseStatement grant -> Stream.concat(Stream.of(grant.to()), grant.products().stream());
             default -> Stream.empty();
         };
     }

@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.outbox.HeldDecisionService;
 import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.sync.outbox.SubmissionHeldEvent;
-import com.jitrace.chain.entry.OwnKeyChange;
+import com.jitrace.chain.entry.OwnKeyChangeStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -18,8 +18,8 @@ import java.time.Duration;
 /** Tells a brand's administrators what waits for their key, and each change of it that the chain certifies, whoever made it. */
 @ApplicationScoped
 class OwnKeyNotifications {
-    static final String CHANGED = "entry." + OwnKeyChange.TYPE;
-    private static final String LOST = "entry." + OwnKeyChange.LOST_TYPE;
+    static final String CHANGED = "entry." + OwnKeyChangeStatement.TYPE;
+    private static final String LOST = "entry." + OwnKeyChangeStatement.LOST_TYPE;
 
     /** Requests that follow each other so closely, as those of a file of partners do, share a notification. */
     private static final Duration SERIES_GAP = Duration.ofMinutes(1);

@@ -12,7 +12,7 @@ import com.jitrace.app.sync.outbox.HeldDecisionService;
 import com.jitrace.app.sync.readmodel.CertifiedOwnKey;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.chain.entry.OwnKey;
-import com.jitrace.chain.entry.OwnKeyChange;
+import com.jitrace.chain.entry.OwnKeyChangeStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -103,7 +103,7 @@ public class OwnKeyService {
         } else if (before.pub().isEmpty() && (lost || next.isEmpty())) {
             return new NotChanged("", "ownkey.none");
         }
-        OwnKeyChange change = new OwnKeyChange(brandParty(), next, before.seq() + 1, lost);
+        OwnKeyChangeStatement change = new OwnKeyChangeStatement(brandParty(), next, before.seq() + 1, lost);
         return unitOfWork.inTransaction(() -> {
             Optional<Long> submission = heldDecisionService.addKeyChange(unitOfWork.user(), change);
             if (submission.isEmpty()) {

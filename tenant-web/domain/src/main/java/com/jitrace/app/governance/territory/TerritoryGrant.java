@@ -1,13 +1,13 @@
 package com.jitrace.app.governance.territory;
 
-import com.jitrace.chain.entry.Authorise;
+import com.jitrace.chain.entry.AuthoriseStatement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
 /** A new authorisation with its territory, which may name cities and counties in its regions. */
-public record TerritoryGrant(Authorise authorisation, Set<String> areas) {
+public record TerritoryGrant(AuthoriseStatement authorisation, Set<String> areas) {
     /** An authorisation can be renewed from so long before its end. */
     public static final Duration RENEWED_BEFORE_END = Duration.ofDays(30);
 

@@ -2,8 +2,8 @@ package com.jitrace.app.governance.territory;
 
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.chain.entry.Act;
-import com.jitrace.chain.entry.Authorise;
+import com.jitrace.chain.entry.AuthoriseStatement;
+import com.jitrace.chain.entry.AuthorisedAct;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,7 +57,7 @@ record TerritoryMove(List<CertifiedAuthorisation> authorisations, Set<String> ar
 
     private static boolean isOfTrade(TerritoryPeriod period) {
         List<String> acts = period.authorisation().acts();
-        return acts.contains(Act.SELL.written()) || acts.contains(Act.RECEIVE.written());
+        return acts.contains(AuthorisedAct.SELL.written()) || acts.contains(AuthorisedAct.RECEIVE.written());
     }
 
     /** Whether a distributor gave them. Such a partner keeps its authorisation, so that it still ends with its distributor's. */
@@ -77,20 +77,20 @@ record TerritoryMove(List<CertifiedAuthorisation> authorisations, Set<String> ar
     }
 
     /** The same terms for the new regions. */
-    Authorise newAuthorisation(String id) {
+    AuthoriseStatement newAuthorisation(String id) {
         return newAuthorisation(id, authorisations.getFirst().until());
     }
 
-    Authorise newAuthorisation(String id, long until) {
+    AuthoriseStatement newAuthorisation(String id, long until) {
         CertifiedAuthorisation old = authorisations.getFirst();
         List<String> regions = TypedTerritory.regionsOf(areas);
-        return new Authorise(
+        return new AuthoriseStatement(
                 id,
                 old.toParty(),
                 old.products(),
-                old.acts().contains(Act.AUTHORISE.written()) ? AreaHierarchy.withParts(regions) : regions,
+                old.acts().contains(AuthorisedAct.AUTHORISE.written()) ? AreaHierarchy.withParts(regions) : regions,
                 old.acts().stream()
-                        .map(act -> Act.valueOf(act.toUpperCase(Locale.ROOT)))
+                        .map(act -> AuthorisedAct.valueOf(act.toUpperCase(Locale.ROOT)))
                         .toList(),
                 from,
                 until,

@@ -9,10 +9,10 @@ import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.Authorise;
+import com.jitrace.chain.entry.AuthoriseStatement;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Note;
-import com.jitrace.chain.entry.Revoke;
+import com.jitrace.chain.entry.NoteStatement;
+import com.jitrace.chain.entry.RevokeStatement;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -62,12 +62,12 @@ class TerritoryOutboxRepository {
                 .anyMatch(one -> one.parent().equals(authorisation) && one.lasts(now));
     }
 
-    long authorise(Party brand, SignedInUser by, Authorise authorisation) {
+    long authorise(Party brand, SignedInUser by, AuthoriseStatement authorisation) {
         return outbox.add(brand.organisation(), brand.id(), "authorise", by, List.of(authorisation));
     }
 
     void revoke(Party brand, String authorisation) {
-        outbox.addAgain(brand.organisation(), brand.id(), new Revoke(authorisation));
+        outbox.addAgain(brand.organisation(), brand.id(), new RevokeStatement(authorisation));
     }
 
     /** Empty before rules 4. The note is a decision of its own, because a brand's own key signs nothing that its browser cannot show. */
@@ -92,6 +92,6 @@ class TerritoryOutboxRepository {
                 outbox.addAgain(
                         brand.organisation(),
                         brand.id(),
-                        noted.stream().<Statement>map(Note::new).toList())));
+                        noted.stream().<Statement>map(NoteStatement::new).toList())));
     }
 }

@@ -13,7 +13,7 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.chain.entry.Authorise;
+import com.jitrace.chain.entry.AuthoriseStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ public class TerritoryService {
      * Keeps the cities and counties that an authorisation cannot name. Call it before the authorisation is added to an outbox, so that it is never in
      * force without them. The caller has checked the permission.
      */
-    public void narrow(OrganisationId brand, Authorise authorisation, Set<String> areas) {
+    public void narrow(OrganisationId brand, AuthoriseStatement authorisation, Set<String> areas) {
         if (areas.stream().anyMatch(AdministrativeDivisions::known)) {
             Party own = organisationDirectory.ownParty(brand).orElseThrow();
             databases.inTransaction(brand, () -> narrowAll(own, List.of(new TerritoryGrant(authorisation, areas))));

@@ -13,9 +13,9 @@ import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.CertifiedOwnKey;
-import com.jitrace.chain.entry.Admit;
-import com.jitrace.chain.entry.Authorise;
-import com.jitrace.chain.entry.Limits;
+import com.jitrace.chain.entry.AdmitStatement;
+import com.jitrace.chain.entry.AuthoriseStatement;
+import com.jitrace.chain.entry.ChainLimits;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -32,7 +32,7 @@ class AdmissionOutboxRepository {
     /** With an admission for each, they stay within the limits of a batch. */
     private static final int AUTHORISATIONS_PER_DECISION_MAX = 400;
 
-    private static final int AUTHORISATION_BYTES_PER_DECISION_MAX = Limits.BATCH_BYTES_MAX / 2;
+    private static final int AUTHORISATION_BYTES_PER_DECISION_MAX = ChainLimits.BATCH_BYTES_MAX / 2;
 
     private final UnitOfWork unitOfWork;
     private final CommitmentFactory commitmentFactory;
@@ -62,10 +62,10 @@ class AdmissionOutboxRepository {
 
     /** In a transaction on the patron's database. Returns the rows of its outbox that have the authorisations. */
     List<Long> write(AdmittingParty patron, PartnerDirectoryChange change, Map<String, PartnerFirstKey> keys) {
-        Map<String, Admit> admissions = admissions(patron, change.added(), keys);
+        Map<String, AdmitStatement> admissions = admissions(patron, change.added(), keys);
         boolean held = certifiedOwnKey.at(unitOfWork.now()).pub().isPresent();
         List<Long> submissions = new ArrayList<>();
-        for (List<Authorise> some : decisions(change.grants())) {
+        for (List<AuthoriseStatement> some : decisions(change.grants())) {
             List<Statement> statements = new ArrayList<>();
             some.forEach(one -> Optional.ofNullable(admissions.get(one.to())).ifPresent(statements::add));
             if (held && !statements.isEmpty()) {
@@ -85,9 +85,9 @@ class AdmissionOutboxRepository {
                 who.organisation(), patron.party().id(), statements.getFirst().type(), who, statements);
     }
 
-    private Map<String, Admit> admissions(
+    private Map<String, AdmitStatement> admissions(
             AdmittingParty patron, List<NewPartner> added, Map<String, PartnerFirstKey> keys) {
-        Map<String, Admit> admissions = new HashMap<>();
+        Map<String, AdmitStatement> admissions = new HashMap<>();
         List<CommitmentOpening> names = new ArrayList<>();
         for (NewPartner partner : added) {
             CommitmentOpening name = commitmentFactory.commitTo(partner.named());
@@ -95,7 +95,7 @@ class AdmissionOutboxRepository {
             names.add(name);
             admissions.put(
                     partner.party(),
-                    new Admit(
+                    new AdmitStatement(
                             partner.party(),
                             name.commitment(),
                             key.id(),
@@ -106,8 +106,8 @@ class AdmissionOutboxRepository {
         return admissions;
     }
 
-    private static List<List<Authorise>> decisions(List<TerritoryGrant> grants) {
-        List<List<Authorise>> decisions = new ArrayList<>();
+    private static List<List<AuthoriseStatement>> decisions(List<TerritoryGrant> grants) {
+        List<List<AuthoriseStatement>> decisions = new ArrayList<>();
         int bytes = 0;
         for (TerritoryGrant grant : grants) {
             int more = grant.authorisation().body().canonical().length;

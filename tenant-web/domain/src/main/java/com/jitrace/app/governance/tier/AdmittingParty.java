@@ -7,8 +7,8 @@ import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.chain.entry.Act;
-import com.jitrace.chain.entry.Authorise;
+import com.jitrace.chain.entry.AuthoriseStatement;
+import com.jitrace.chain.entry.AuthorisedAct;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -82,8 +82,8 @@ public record AdmittingParty(Party party, String brand, Optional<CertifiedAuthor
     }
 
     /** For a form without faults. A partner passes on only what it has. */
-    Authorise authorisation(String id, String to, PartnerForm form, long now) {
-        return new Authorise(
+    AuthoriseStatement authorisation(String id, String to, PartnerForm form, long now) {
+        return new AuthoriseStatement(
                 id,
                 to,
                 right.map(CertifiedAuthorisation::products).orElse(List.of("*")),
@@ -110,13 +110,13 @@ public record AdmittingParty(Party party, String brand, Optional<CertifiedAuthor
                         .toList();
     }
 
-    private List<Act> acts(PartnerForm form) {
+    private List<AuthorisedAct> acts(PartnerForm form) {
         return Stream.concat(
                         AuthorisationPreset.named(form.kind()).orElseThrow().acts().stream(),
                         Stream.of(AUTHORISE).filter(act -> form.admitsOthers()))
                 .filter(act -> right.map(own -> own.acts().contains(act)).orElse(true))
                 .sorted()
-                .map(act -> Act.valueOf(act.toUpperCase(Locale.ROOT)))
+                .map(act -> AuthorisedAct.valueOf(act.toUpperCase(Locale.ROOT)))
                 .toList();
     }
 }

@@ -11,7 +11,7 @@ import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.Limits;
+import com.jitrace.chain.entry.ChainLimits;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashSet;
@@ -69,7 +69,7 @@ class AuthorisationRevoker {
         List<CertifiedAuthorisation> before = unitOfWork.inDatabaseOf(by.tenant(), this::lasting);
         Revoked revoked = revoke(by, parties);
         Set<String> gone = new HashSet<>(revoked.authorisations());
-        for (int tier = 1; tier < Limits.AUTHORISATION_DEPTH_MAX; tier++) {
+        for (int tier = 1; tier < ChainLimits.AUTHORISATION_DEPTH_MAX; tier++) {
             gone.addAll(before.stream()
                     .filter(auth -> gone.contains(auth.parent()))
                     .map(CertifiedAuthorisation::id)

@@ -11,7 +11,6 @@ import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.chain.block.Executed;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

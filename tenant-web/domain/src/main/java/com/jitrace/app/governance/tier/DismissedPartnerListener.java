@@ -11,7 +11,7 @@ import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.Authorise;
+import com.jitrace.chain.entry.AuthoriseStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Comparator;
@@ -73,7 +73,7 @@ class DismissedPartnerListener implements DomainEventListener {
         return outbox.allOnTheirWay(List.of(), PENDING_ROWS_MAX)
                 .map(rows -> rows.stream()
                         .flatMap(row -> row.statements().stream())
-                        .anyMatch(statement -> statement instanceof Authorise pending
+                        .anyMatch(statement -> statement instanceof AuthoriseStatement pending
                                 && pending.to().equals(party)))
                 .orElse(true);
     }

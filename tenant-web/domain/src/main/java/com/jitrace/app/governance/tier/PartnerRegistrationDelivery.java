@@ -12,7 +12,7 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.document.CommitmentOpening;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.outbox.PreSubmitDelivery;
-import com.jitrace.chain.entry.Admit;
+import com.jitrace.chain.entry.AdmitStatement;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -47,14 +47,14 @@ class PartnerRegistrationDelivery implements PreSubmitDelivery {
 
     @Override
     public boolean concerns(Statement statement) {
-        return statement instanceof Admit;
+        return statement instanceof AdmitStatement;
     }
 
     @Override
     public void deliver(OrganisationId from, OrganisationId tenant, List<Statement> statements) {
-        List<Admit> admissions = statements.stream()
-                .filter(Admit.class::isInstance)
-                .map(Admit.class::cast)
+        List<AdmitStatement> admissions = statements.stream()
+                .filter(AdmitStatement.class::isInstance)
+                .map(AdmitStatement.class::cast)
                 .toList();
         if (admissions.isEmpty()) {
             return;
@@ -62,8 +62,9 @@ class PartnerRegistrationDelivery implements PreSubmitDelivery {
         Map<String, CommitmentOpening> names = unitOfWork
                 .readDatabaseOf(
                         from,
-                        () -> commitmentOpeningRepository.findAll(
-                                admissions.stream().map(Admit::nameCommit).toList()))
+                        () -> commitmentOpeningRepository.findAll(admissions.stream()
+                                .map(AdmitStatement::nameCommit)
+                                .toList()))
                 .stream()
                 .collect(Collectors.toMap(CommitmentOpening::commitment, opening -> opening));
         String parent = from.equals(tenant)
@@ -73,7 +74,7 @@ class PartnerRegistrationDelivery implements PreSubmitDelivery {
                         .orElseThrow()
                         .id();
         List<PartnerEntry> listed = new ArrayList<>();
-        for (Admit admission : admissions) {
+        for (AdmitStatement admission : admissions) {
             Optional.ofNullable(names.get(admission.nameCommit())).ifPresent(named -> {
                 PartnerEntry entry =
                         new PartnerEntry(admission.party(), named.text("name"), parent, PartnerDetails.NONE);

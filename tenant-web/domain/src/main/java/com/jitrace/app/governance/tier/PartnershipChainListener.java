@@ -11,7 +11,7 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.EntryCertifiedEvent;
 import com.jitrace.app.sync.readmodel.RightsQueries;
-import com.jitrace.chain.entry.Revoke;
+import com.jitrace.chain.entry.RevokeStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Set;
@@ -87,6 +87,7 @@ class PartnershipChainListener implements DomainEventListener {
                 () -> rightsQueries
                         .findAuthorisation(authorisation)
                         .filter(given -> !given.revoked())
-                        .map(given -> outbox.addAgain(author.organisation(), author.id(), new Revoke(authorisation))));
+                        .map(given -> outbox.addAgain(
+                                author.organisation(), author.id(), new RevokeStatement(authorisation))));
     }
 }

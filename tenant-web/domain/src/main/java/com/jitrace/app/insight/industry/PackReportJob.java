@@ -1,8 +1,8 @@
 package com.jitrace.app.insight.industry;
 
 import com.jitrace.app.extension.PackCaller;
-import com.jitrace.app.goods.context.PackItemContextFactory;
 import com.jitrace.app.goods.context.PackContextPurpose;
+import com.jitrace.app.goods.context.PackItemContextFactory;
 import com.jitrace.app.goods.context.SimilarItemGroup;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
@@ -172,7 +172,8 @@ class PackReportJob implements JobHandler {
                     characters += line.length();
                 }
             }
-            return IndustryPackReport.find(databases.readOnly(run.organisation(), packItemContextFactory::packs), report.name())
+            return IndustryPackReport.find(
+                            databases.readOnly(run.organisation(), packItemContextFactory::packs), report.name())
                     .isPresent();
         }
 

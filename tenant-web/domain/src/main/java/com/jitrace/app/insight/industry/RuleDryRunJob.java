@@ -4,8 +4,8 @@ import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.editing.RuleSetPublicationService;
 import com.jitrace.app.extension.ruleset.RuleDryRunResult;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
-import com.jitrace.app.goods.context.PackItemContextFactory;
 import com.jitrace.app.goods.context.PackContextPurpose;
+import com.jitrace.app.goods.context.PackItemContextFactory;
 import com.jitrace.app.goods.context.SimilarItemGroup;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
@@ -82,7 +82,8 @@ class RuleDryRunJob implements JobHandler {
             return new JobResult.NotDone("own-rules.no-draft", "");
         }
         OwnRules draft = new OwnRules(0, 0, stored.file().orElseThrow());
-        OwnRules inForce = databases.readOnly(brand, packItemContextFactory::packs).own();
+        OwnRules inForce =
+                databases.readOnly(brand, packItemContextFactory::packs).own();
         String party = organisationDirectory.brandParty(brand);
         long since = clock.millis() - PERIOD.toMillis();
         List<ItemEvent> steps = databases.readOnly(brand, () -> itemEventRepository.newest(STEPS_MAX)).stream()

@@ -2,9 +2,9 @@ package com.jitrace.app.insight.industry;
 
 import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.PackItemView;
+import com.jitrace.app.goods.context.PackContextPurpose;
 import com.jitrace.app.goods.context.PackHistoryEditor;
 import com.jitrace.app.goods.context.PackItemContextFactory;
-import com.jitrace.app.goods.context.PackContextPurpose;
 import com.jitrace.app.goods.context.SimilarItemGroup;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;

@@ -43,7 +43,9 @@ public class FactorChallengeService {
 
     /** The same for the code of an app or a recovery code. Tries count for the account from all nets together: the caller has the password. */
     public Optional<String> code(String typed) {
-        return secondFactorCodes.takeTry() ? settle(secondFactorCodes.use(typed), "factors.code-wrong") : Optional.of("password.wait");
+        return secondFactorCodes.takeTry()
+                ? settle(secondFactorCodes.use(typed), "factors.code-wrong")
+                : Optional.of("password.wait");
     }
 
     private Optional<String> settle(Optional<SecondFactor> shown, String refusal) {

@@ -76,7 +76,10 @@ public class SecondFactorService {
 
     /** @param code shows that the app has the secret */
     public Change addApp(String label, String secret, String code) {
-        return secondFactorCodes.newApp(label, secret, code).map(this::add).orElseGet(() -> new NotChanged("factors.code-wrong"));
+        return secondFactorCodes
+                .newApp(label, secret, code)
+                .map(this::add)
+                .orElseGet(() -> new NotChanged("factors.code-wrong"));
     }
 
     private Change add(SecondFactor factor) {

@@ -2,8 +2,8 @@ package com.jitrace.app.organisation.importing;
 
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.ColumnChoices;
-import com.jitrace.app.table.NamedColumnChoices;
 import com.jitrace.app.table.ImportTable;
+import com.jitrace.app.table.NamedColumnChoices;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.text.SpellingNormaliser;

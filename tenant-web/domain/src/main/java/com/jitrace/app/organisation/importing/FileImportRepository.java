@@ -2,9 +2,9 @@ package com.jitrace.app.organisation.importing;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.table.ColumnChoices;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.SaveResult;
-import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.Dependent;

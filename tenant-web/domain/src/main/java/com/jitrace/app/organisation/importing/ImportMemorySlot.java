@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.importing;
 
-import com.jitrace.app.limit.ReadMemoryBudget;
 import com.jitrace.app.limit.MemoryWorkSlots;
+import com.jitrace.app.limit.ReadMemoryBudget;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.TableMemorySlots;
 import com.jitrace.app.table.UnreadableTableException;

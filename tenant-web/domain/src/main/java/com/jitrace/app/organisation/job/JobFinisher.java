@@ -30,8 +30,8 @@ class JobFinisher {
     }
 
     void publishEnd(Job job) {
-        eventPublisher.publish(
-                new JobEndedEvent(job.id(), job.kind(), job.subject(), job.state() == Job.State.FAILED, job.createdBy()));
+        eventPublisher.publish(new JobEndedEvent(
+                job.id(), job.kind(), job.subject(), job.state() == Job.State.FAILED, job.createdBy()));
     }
 
     void dropFile(OrganisationId organisation, Job job) {

@@ -30,6 +30,6 @@ public record DatabaseAdminLogin(String url, String options, String user, String
 
     @Override
     public String toString() {
-        return "AdministratorLogin[" + url + ", " + user + ", ***]";
+        return "DatabaseAdminLogin[" + url + ", " + user + ", ***]";
     }
 }

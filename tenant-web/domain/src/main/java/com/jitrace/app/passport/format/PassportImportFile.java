@@ -7,10 +7,10 @@ import com.jitrace.app.passport.subject.ProductIdentifier;
 import com.jitrace.app.passport.version.PassportVersionRepository;
 import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.MappedTable.FieldRow;
-import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
@@ -53,7 +53,8 @@ public final class PassportImportFile {
     }
 
     /** @param subject replaces that of a document; or "" */
-    public static ImportTable read(DeclaredPassport declared, byte[] bytes, String subject) throws UnreadableTableException {
+    public static ImportTable read(DeclaredPassport declared, byte[] bytes, String subject)
+            throws UnreadableTableException {
         if (!isDocument(bytes)) {
             return ImportTableLimits.of(ROWS_MAX, fields(declared)).read(bytes);
         }

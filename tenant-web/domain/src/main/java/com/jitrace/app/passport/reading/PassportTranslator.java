@@ -35,7 +35,8 @@ public class PassportTranslator {
 
     public PassportWords of(Passport passport, Language language) {
         Map<String, String> labels = new HashMap<>();
-        installedPackRegistry.find(passport.newest().schema().pack())
+        installedPackRegistry
+                .find(passport.newest().schema().pack())
                 .filter(pack -> !Language.CONSOLE.contains(language))
                 .ifPresent(pack -> {
                     Map<String, String> english = new HashMap<>(Map.of("value.yes", "Yes", "value.no", "No"));

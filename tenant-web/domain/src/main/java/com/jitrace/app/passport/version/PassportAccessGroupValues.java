@@ -1,7 +1,7 @@
 package com.jitrace.app.passport.version;
 
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.merkle.Opening;
+import com.jitrace.chain.merkle.SaltedOpening;
 import com.jitrace.spi.PassportField.Access;
 import java.util.HexFormat;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 public record PassportAccessGroupValues(Access group, String salt, CanonicalJson values) {
     String commitment() {
-        return new Opening(HexFormat.of().parseHex(salt), values.canonical())
+        return new SaltedOpening(HexFormat.of().parseHex(salt), values.canonical())
                 .commitment()
                 .hex();
     }

@@ -8,10 +8,10 @@ import com.jitrace.app.sync.document.CanonicalValueJson;
 import com.jitrace.app.sync.document.DocumentRepository;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Lot;
+import com.jitrace.chain.entry.LotStatement;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.LogTree;
+import com.jitrace.chain.merkle.MerkleLogTree;
 import com.jitrace.spi.PassportField.Access;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -54,7 +54,7 @@ public class PassportVersionCommitter {
 
     private record Sealed(NewVersion version, CanonicalJson header, List<PassportAccessGroupValues> openings) {
         Hash leaf() {
-            return LogTree.leafHash(header.canonical());
+            return MerkleLogTree.leafHash(header.canonical());
         }
     }
 
@@ -79,7 +79,7 @@ public class PassportVersionCommitter {
     public long commit(Publisher by, List<NewVersion> versions) {
         // versions share their schema, whose hash code would cost more than a version
         IdentityHashMap<PassportSchema, StoredSchema> schemas = new IdentityHashMap<>();
-        Map<Lot, List<Sealed>> anchors = new LinkedHashMap<>();
+        Map<LotStatement, List<Sealed>> anchors = new LinkedHashMap<>();
         versions.stream()
                 .collect(Collectors.groupingBy(version -> version.subject().productId()))
                 .forEach((product, some) -> {
@@ -97,10 +97,10 @@ public class PassportVersionCommitter {
                                     schemas.computeIfAbsent(version.schema(), schema -> store(schema))))
                             .toList();
                     anchors.put(
-                            new Lot(
+                            new LotStatement(
                                     unitOfWork.newId(),
                                     product,
-                                    Optional.of(LogTree.rootOfHashes(committed.stream()
+                                    Optional.of(MerkleLogTree.rootOfHashes(committed.stream()
                                                     .map(Sealed::leaf)
                                                     .toList())
                                             .hex())),
@@ -141,7 +141,7 @@ public class PassportVersionCommitter {
                 openings);
     }
 
-    private void insert(Lot anchor, List<Sealed> committed, long submission, String partner) {
+    private void insert(LotStatement anchor, List<Sealed> committed, long submission, String partner) {
         List<Hash> leaves = committed.stream().map(Sealed::leaf).toList();
         List<List<Hash>> paths =
                 leaves.stream().<List<Hash>>map(leaf -> new ArrayList<>()).toList();
@@ -169,7 +169,7 @@ public class PassportVersionCommitter {
         passportVersionRepository.insertAll(rows);
     }
 
-    /** Gives each leaf its {@link LogTree#inclusion} path while hashing the tree once, and returns the root. */
+    /** Gives each leaf its {@link MerkleLogTree#inclusion} path while hashing the tree once, and returns the root. */
     private static Hash fillPaths(List<Hash> leaves, List<List<Hash>> paths) {
         int size = leaves.size();
         if (size == 1) {
@@ -181,6 +181,6 @@ public class PassportVersionCommitter {
         for (int index = 0; index < size; index++) {
             paths.get(index).add(index < split ? right : left);
         }
-        return LogTree.nodeHash(left, right);
+        return MerkleLogTree.nodeHash(left, right);
     }
 }

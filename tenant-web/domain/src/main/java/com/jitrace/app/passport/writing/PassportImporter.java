@@ -20,10 +20,10 @@ import com.jitrace.app.passport.version.PassportVersionRepository;
 import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.table.SaveResult;
-import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.table.VoidedRowMark;
 import com.jitrace.app.text.BilingualText;
@@ -139,7 +139,8 @@ public class PassportImporter implements Importer {
         List<SubjectRow> located = new ArrayList<>();
         for (int at = 0; at < rows.size(); at++) {
             FieldRow row = rows.get(at);
-            boolean bySerial = PassportImportFile.isNamedBySerial(row, check.options().text("subject"));
+            boolean bySerial =
+                    PassportImportFile.isNamedBySerial(row, check.options().text("subject"));
             PassportSubject subject = found.byText().get(names.get(at));
             if (subject != null) {
                 located.add(new SubjectRow(

@@ -18,7 +18,7 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.text.BilingualText;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.spi.Finding;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -158,7 +158,8 @@ public class AssemblyService {
         String region = where.map(PlaceInput::region).orElse("");
         return unitOfWork.inDatabaseOf(
                 item.brand(),
-                () -> built.and(new PartRefusalWording(blockedPartsFactory.create(readModelQueries), unitOfWork.now(), region)
+                () -> built.and(new PartRefusalWording(
+                                        blockedPartsFactory.create(readModelQueries), unitOfWork.now(), region)
                                 .of(bench))
                         .withUsed(new PartHistory(partQueries, bench).used()));
     }
@@ -206,7 +207,7 @@ public class AssemblyService {
         AsBuiltComparison built = compare(bench, picked, whole, where);
         RecordingResult recorded = built.refusals().isEmpty() && bench.item().isPresent()
                 ? benchMovementRecorder.build(
-                        Act.ASSEMBLE,
+                        AuthorisedAct.ASSEMBLE,
                         work(
                                 bench,
                                 step(
@@ -255,7 +256,7 @@ public class AssemblyService {
         }
         return refusals.isEmpty() && bench.item().isPresent()
                 ? benchMovementRecorder.build(
-                        Act.DISASSEMBLE,
+                        AuthorisedAct.DISASSEMBLE,
                         work(
                                 bench,
                                 step(

@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.movement.Movement;
-import com.jitrace.app.goods.movement.MovementRules;
 import com.jitrace.app.goods.movement.MovementRuleResult;
+import com.jitrace.app.goods.movement.MovementRules;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
@@ -19,9 +19,9 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.PartQueries;
-import com.jitrace.chain.entry.Act;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.IndexRanges;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 class BenchMovementRecorder {
     /** Counted pieces have no codes, and the check of the authorisation does not read these goods. */
-    private static final Goods NO_CODES = Goods.unit("0".repeat(32));
+    private static final EventGoods NO_CODES = EventGoods.unit("0".repeat(32));
 
     private final UnitOfWork unitOfWork;
     private final OrganisationDirectory organisationDirectory;
@@ -61,7 +61,7 @@ class BenchMovementRecorder {
     }
 
     /** Builds parts into the item, or takes them out; the holder of the item then holds them. */
-    RecordingResult build(Act act, AssemblyRecorder.Work work, Optional<PlaceInput> where) {
+    RecordingResult build(AuthorisedAct act, AssemblyRecorder.Work work, Optional<PlaceInput> where) {
         SignedInUser who = unitOfWork.user();
         AssemblySnapshot.Piece item = work.item();
         if (!work.parts().stream().allMatch(part -> part.brand().equals(item.brand()))) {
@@ -74,7 +74,7 @@ class BenchMovementRecorder {
         SelectionBrandShare share = new SelectionBrandShare(
                 party,
                 own,
-                Goods.items(item.ref(), Ranges.of(item.index(), item.index())),
+                EventGoods.items(item.ref(), IndexRanges.of(item.index(), item.index())),
                 Set.of(item.productId()),
                 1);
         List<SelectionBrandShare> shares = new ArrayList<>(List.of(share));
@@ -84,7 +84,7 @@ class BenchMovementRecorder {
             shares.add(new SelectionBrandShare(
                     party,
                     own,
-                    new Goods.Loose(work.items()),
+                    new EventGoods.Loose(work.items()),
                     products,
                     work.parts().size()));
         }
@@ -98,7 +98,7 @@ class BenchMovementRecorder {
         if (!resolved.refusals().isEmpty()) {
             return new RecordingResult.NotRecorded(resolved.refusals());
         }
-        return record(Act.DESTROY, where, resolved.shares(), () -> {
+        return record(AuthorisedAct.DESTROY, where, resolved.shares(), () -> {
             RecordingResult recorded = recorder.scrap(who, where, resolved.shares());
             if (recorded instanceof RecordingResult.Waiting) {
                 alongside.run();
@@ -117,7 +117,8 @@ class BenchMovementRecorder {
                         .stream()
                         .filter(SelectionBrandShare::own)
                         .toList();
-        return rules.judge(self, Movement.of(Movement.Procedure.ASSEMBLY, Act.RELEASE, Optional.empty(), own));
+        return rules.judge(
+                self, Movement.of(Movement.Procedure.ASSEMBLY, AuthorisedAct.RELEASE, Optional.empty(), own));
     }
 
     /** @param lot its id on the chain */
@@ -126,7 +127,7 @@ class BenchMovementRecorder {
         Set<String> product = unitOfWork.inTransaction(() ->
                 partQueries.lot(lot).map(found -> Set.of(found.productId())).orElse(Set.of()));
         return record(
-                Act.STOCK,
+                AuthorisedAct.STOCK,
                 where,
                 List.of(pieces(party, product, flow)),
                 () -> recorder.count(who, where, pieces(party, Set.of(), flow), lot, flow));
@@ -136,7 +137,11 @@ class BenchMovementRecorder {
             Party party, String product, String label, AssemblyRecorder.Flow flow, Optional<PlaceInput> where) {
         SignedInUser who = unitOfWork.user();
         SelectionBrandShare pieces = pieces(party, Set.of(product), flow);
-        return record(Act.STOCK, where, List.of(pieces), () -> recorder.countLabelled(who, where, pieces, label, flow));
+        return record(
+                AuthorisedAct.STOCK,
+                where,
+                List.of(pieces),
+                () -> recorder.countLabelled(who, where, pieces, label, flow));
     }
 
     private static SelectionBrandShare pieces(Party party, Set<String> products, AssemblyRecorder.Flow flow) {
@@ -145,7 +150,10 @@ class BenchMovementRecorder {
     }
 
     private RecordingResult record(
-            Act act, Optional<PlaceInput> where, List<SelectionBrandShare> shares, Supplier<RecordingResult> write) {
+            AuthorisedAct act,
+            Optional<PlaceInput> where,
+            List<SelectionBrandShare> shares,
+            Supplier<RecordingResult> write) {
         OrganisationId self = unitOfWork.user().organisation();
         MovementRuleResult ruling = rules.judge(self, Movement.of(Movement.Procedure.ASSEMBLY, act, where, shares));
         if (!ruling.refusals().isEmpty()) {

@@ -46,7 +46,9 @@ class BillOfMaterialRepository {
 
     BillOfMaterialView bill(BillOfMaterial row) {
         List<BillOfMaterialView.Line> lines = session
-                .createQuery("from BillOfMaterialLine l where l.id.billId = :bill order by l.id.partId", BillOfMaterialLine.class)
+                .createQuery(
+                        "from BillOfMaterialLine l where l.id.billId = :bill order by l.id.partId",
+                        BillOfMaterialLine.class)
                 .setParameter("bill", row.id())
                 .list()
                 .stream()

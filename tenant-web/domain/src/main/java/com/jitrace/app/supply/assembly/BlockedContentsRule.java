@@ -13,9 +13,9 @@ import com.jitrace.app.supply.hold.BlockedContentFinder;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.IndexRanges;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -46,8 +46,8 @@ class BlockedContentsRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, Act act) {
-        return act == Act.SELL;
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
+        return act == AuthorisedAct.SELL;
     }
 
     @Override
@@ -70,7 +70,7 @@ class BlockedContentsRule implements MovementRule {
                 brand, () -> cache.get(PartQueries.HAS_CONTENTS, List.of(ref), () -> partQueries.hasContents(ref)))) {
             return IntStream.empty();
         }
-        List<Ranges.Range> ranges = items.ranges().ranges();
+        List<IndexRanges.Range> ranges = items.ranges().ranges();
         BitSet blocked = databases.inTransaction(
                 brand,
                 () -> blockedContentsFactory

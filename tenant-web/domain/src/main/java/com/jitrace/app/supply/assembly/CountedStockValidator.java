@@ -15,8 +15,8 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.chain.entry.Limits;
-import com.jitrace.chain.entry.Stock;
+import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.entry.CountedPartsStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.LocalDate;
@@ -95,10 +95,10 @@ class CountedStockValidator {
             AssemblyRecorder.Flow flow,
             Function<MaterialRepository, MaterialUnit> unit,
             BiFunction<Party, AssemblyRecorder.Flow, RecordingResult> count) {
-        if (flow.typed().isEmpty() && (flow.quantity() < 1 || flow.quantity() > Limits.NUMBER_MAX)) {
+        if (flow.typed().isEmpty() && (flow.quantity() < 1 || flow.quantity() > ChainLimits.NUMBER_MAX)) {
             return refused("", "assembly.quantity");
         }
-        boolean over = flow.way() == Stock.Flow.OVER;
+        boolean over = flow.way() == CountedPartsStatement.Flow.OVER;
         if (over != flow.to().filter(to -> to.matches("[0-9a-f]{32}")).isPresent()) {
             return refused("", "capture.unknown-addressee");
         }

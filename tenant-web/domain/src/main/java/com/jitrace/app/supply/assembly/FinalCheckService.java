@@ -11,7 +11,7 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -89,7 +89,7 @@ public class FinalCheckService {
             return Optional.of("assembly.item-not-here");
         }
         MovementBlockReason obstacle = unfinishedAssemblyFinder
-                .among(Act.SELL, item.ref(), new ItemStateRun.Span(item.index(), item.index()))
+                .among(AuthorisedAct.SELL, item.ref(), new ItemStateRun.Span(item.index(), item.index()))
                 .get(item.index());
         if (obstacle == null) {
             return Optional.of("assembly.check-needless");

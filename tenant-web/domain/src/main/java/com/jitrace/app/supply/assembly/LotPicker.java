@@ -15,7 +15,7 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.Assemble;
+import com.jitrace.chain.entry.AssembleStatement;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -161,8 +161,8 @@ class LotPicker {
         outbox.onTheirWay(List.of(), DECISIONS_MAX).stream()
                 .map(Outbox.OnTheWay::statements)
                 .flatMap(List::stream)
-                .filter(Assemble.class::isInstance)
-                .flatMap(statement -> ((Assemble) statement).parts().items().stream())
+                .filter(AssembleStatement.class::isInstance)
+                .flatMap(statement -> ((AssembleStatement) statement).parts().items().stream())
                 .filter(some -> some.batch().equals(ref))
                 .forEach(some -> some.ranges().ranges().forEach(range -> free.clear(range.first(), range.last() + 1)));
         return free;

@@ -4,24 +4,24 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.supply.hold.BlockedPartFinder;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
-import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
-import com.jitrace.chain.entry.Assemble;
+import com.jitrace.chain.entry.AssembleStatement;
+import com.jitrace.chain.entry.AssemblyStatement;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Building;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Disassemble;
-import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.DisassembleStatement;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.ItemName;
-import com.jitrace.chain.entry.Lift;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Receive;
-import com.jitrace.chain.entry.Scope;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.LiftRecallStatement;
+import com.jitrace.chain.entry.RecallScope;
+import com.jitrace.chain.entry.ReceiveStatement;
+import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,27 +125,28 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
 
     /** Whether a pending statement works on the same item, or uses the same new part. */
     boolean collidesWith(Statement pending) {
-        return pending instanceof Building building
+        return pending instanceof AssemblyStatement building
                 && (building.item().equals(name(item))
                         || building.parts().items().equals(only(newPart)));
     }
 
     /** For one batch of the brand, so that the chain takes all or none. */
-    List<Statement> statements(String brand, RecallAfterSwap recall, Details details) {
+    List<Statement> statements(String brand, RecallAfterSwap recall, EventDetails details) {
         List<Statement> all = new ArrayList<>();
         if (!holder.equals(brand)) {
-            all.add(new Ship(goods(newPart), brand, Optional.of(holder), details));
-            all.add(new Receive(goods(newPart), details));
+            all.add(new ShipStatement(goods(newPart), brand, Optional.of(holder), details));
+            all.add(new ReceiveStatement(goods(newPart), details));
         }
         if (!isInside) {
-            all.add(new Disassemble(name(item), new Building.Parts(only(oldPart), List.of()), details));
+            all.add(new DisassembleStatement(
+                    name(item), new AssemblyStatement.Parts(only(oldPart), List.of()), details));
         }
-        all.add(new Assemble(name(item), new Building.Parts(only(newPart), List.of()), details));
+        all.add(new AssembleStatement(name(item), new AssemblyStatement.Parts(only(newPart), List.of()), details));
         if (!isInside && !holder.equals(brand)) {
-            all.add(new Ship(goods(oldPart), holder, details));
+            all.add(new ShipStatement(goods(oldPart), holder, details));
         }
         if (recall == RecallAfterSwap.SETTLED) {
-            all.add(new Lift(new Scope.OfItems(only(item)), Optional.empty(), Optional.empty()));
+            all.add(new LiftRecallStatement(new RecallScope.OfItems(only(item)), Optional.empty(), Optional.empty()));
         }
         return all;
     }
@@ -158,11 +159,11 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
         return new ItemName(one.ref(), one.index());
     }
 
-    static Goods goods(IssuedItem one) {
-        return new Goods.Loose(only(one));
+    static EventGoods goods(IssuedItem one) {
+        return new EventGoods.Loose(only(one));
     }
 
     private static List<BatchItems> only(IssuedItem one) {
-        return List.of(new BatchItems(one.ref(), Ranges.of(one.index(), one.index())));
+        return List.of(new BatchItems(one.ref(), IndexRanges.of(one.index(), one.index())));
     }
 }

@@ -2,8 +2,8 @@ package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.goods.movement.Movement;
-import com.jitrace.app.goods.movement.MovementRules;
 import com.jitrace.app.goods.movement.MovementRuleResult;
+import com.jitrace.app.goods.movement.MovementRules;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -15,8 +15,8 @@ import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.Act;
-import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.EventDetails;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -92,8 +92,8 @@ public class PartSwapRecorder {
         List<SelectionBrandShare> shares = Stream.of(swap.item(), swap.newPart())
                 .map(one -> new SelectionBrandShare(party, true, PartSwap.goods(one), Set.of(one.productId()), 1))
                 .toList();
-        MovementRuleResult ruling =
-                rules.judge(brand, Movement.of(Movement.Procedure.ASSEMBLY, Act.ASSEMBLE, Optional.empty(), shares));
+        MovementRuleResult ruling = rules.judge(
+                brand, Movement.of(Movement.Procedure.ASSEMBLY, AuthorisedAct.ASSEMBLE, Optional.empty(), shares));
         return unitOfWork.inDatabaseOf(brand, () -> {
             if (outbox.onTheirWay(List.of(), PENDING_ROWS_MAX).stream()
                     .flatMap(row -> row.statements().stream())
@@ -117,9 +117,10 @@ public class PartSwapRecorder {
                     outbox.add(
                             brand,
                             party.id(),
-                            Act.ASSEMBLE.written(),
+                            AuthorisedAct.ASSEMBLE.written(),
                             unitOfWork.user(),
-                            swap.statements(party.id(), recall, Details.none().withAt(unitOfWork.now()))),
+                            swap.statements(
+                                    party.id(), recall, EventDetails.none().withAt(unitOfWork.now()))),
                     recall,
                     ruling.findings());
             alongside.accept(swapped);

@@ -9,7 +9,7 @@ import com.jitrace.app.sync.readmodel.BuiltInPartQueries.ProductInside;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -53,7 +53,7 @@ public class UnfinishedAssemblyFinder implements UnfinishedGoods {
     }
 
     @Override
-    public Map<Integer, MovementBlockReason> among(Act act, String ref, ItemStateRun.Span items) {
+    public Map<Integer, MovementBlockReason> among(AuthorisedAct act, String ref, ItemStateRun.Span items) {
         String product =
                 readModelQueries.batch(ref).map(CertifiedBatch::productId).orElse("");
         List<BillVersion> bills = versions(product);
@@ -62,7 +62,7 @@ public class UnfinishedAssemblyFinder implements UnfinishedGoods {
         }
         Map<Integer, MovementBlockReason> found = ofMadeItems(ref, items);
         List<Integer> incomplete = incomplete(bills, ref, items);
-        if (!incomplete.isEmpty() && act == Act.SHIP && isBuiltByPartners(product)) {
+        if (!incomplete.isEmpty() && act == AuthorisedAct.SHIP && isBuiltByPartners(product)) {
             incomplete.forEach(index -> found.remove(index, MovementBlockReason.UNCHECKED));
         } else {
             incomplete.forEach(index -> found.put(index, MovementBlockReason.INCOMPLETE));

@@ -6,8 +6,8 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.OutboxRepository;
+import com.jitrace.chain.gateway.BatchOutcome;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.Outcome;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -58,7 +58,7 @@ class AttachmentNoteTask implements ScheduledTask {
                                 outbox.addAgain(brand, party, refused.statements()),
                                 unitOfWork.now() + AFTER_REFUSAL.toMillis()));
                 outbox.certified(id).ifPresent(sent -> {
-                    if (chain.outcome(sent.batchId()) instanceof Outcome.Final batch) {
+                    if (chain.outcome(sent.batchId()) instanceof BatchOutcome.Final batch) {
                         // entries follow their batch's own leaf
                         attachmentRepository.setFinal(id, batch.firstIndex() + 1 + sent.firstEntry());
                     }

@@ -8,7 +8,7 @@ import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportTable;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -71,7 +71,8 @@ final class AttachmentSubjectFinder {
         // records of parts call a supplier's heat its lot
         boolean ofSupplier = !request.supplier().isEmpty()
                 || (!scope.isOwn()
-                        && authorisations.stream().noneMatch(one -> one.acts().contains(Act.RELEASE.written())));
+                        && authorisations.stream()
+                                .noneMatch(one -> one.acts().contains(AuthorisedAct.RELEASE.written())));
         return List.of(
                 ofSupplier ? heat("lot", request.lot(), request.supplier()) : lot(request.lot(), request.gtin()));
     }
@@ -125,7 +126,7 @@ final class AttachmentSubjectFinder {
                         .filter(lot -> gtin.isEmpty() || attachmentSubjectQueries.hasGtin(lot, gtin))
                         .filter(lot -> scope.isOwn()
                                 || authorisations.stream()
-                                        .anyMatch(one -> one.acts().contains(Act.RELEASE.written())
+                                        .anyMatch(one -> one.acts().contains(AuthorisedAct.RELEASE.written())
                                                 && one.covers(lot.productId())))
                         .toList();
         if (lots.size() != 1) {

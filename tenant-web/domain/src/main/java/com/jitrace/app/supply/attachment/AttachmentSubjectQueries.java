@@ -10,7 +10,7 @@ import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.JourneyGrouper;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -25,7 +25,8 @@ import java.util.stream.Collectors;
 /** Reads the items, lots and makers that files can belong to, in the brand's open database. */
 @ApplicationScoped
 class AttachmentSubjectQueries {
-    private static final Set<String> MAKING = Set.of(Act.COMMISSION.written(), Act.RELEASE.written());
+    private static final Set<String> MAKING =
+            Set.of(AuthorisedAct.COMMISSION.written(), AuthorisedAct.RELEASE.written());
 
     private final ReadModelQueries readModelQueries;
     private final LotRepository lotRepository;
@@ -97,7 +98,7 @@ class AttachmentSubjectQueries {
     Map<String, String> makers(AttachmentScope own) {
         Map<String, String> names = new LinkedHashMap<>();
         readModelQueries.authorisations().stream()
-                .filter(one -> one.acts().contains(Act.COMMISSION.written()))
+                .filter(one -> one.acts().contains(AuthorisedAct.COMMISSION.written()))
                 .map(CertifiedAuthorisation::toParty)
                 .distinct()
                 .forEach(party -> partnershipRepository.nameOf(party).ifPresent(name -> names.put(party, name)));

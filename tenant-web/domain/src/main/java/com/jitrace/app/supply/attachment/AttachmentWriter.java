@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.table.SaveResult;
-import com.jitrace.chain.entry.Note;
+import com.jitrace.chain.entry.NoteStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -65,7 +65,7 @@ class AttachmentWriter {
                         signer,
                         "attachment",
                         unitOfWork.user(),
-                        some.stream().map(one -> new Note(one.id())).toList()));
+                        some.stream().map(one -> new NoteStatement(one.id())).toList()));
                 attachmentRepository.add(some, rows.getLast());
             }
             return rows;

@@ -23,7 +23,8 @@ class SupplyNameService {
     SupplyConsentNames of(OrganisationId maker, String party, String productId) {
         Party supplier = organisationDirectory.partyById(party).orElseThrow();
         Product product = productCatalogue.find(maker, productId).orElseThrow();
-        return new SupplyConsentNames(product.name(), product.gtin(), name(supplier.organisation()), name(supplier.tenant()));
+        return new SupplyConsentNames(
+                product.name(), product.gtin(), name(supplier.organisation()), name(supplier.tenant()));
     }
 
     private String name(OrganisationId organisation) {

@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.decision;
 
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.IndexRanges;
 import java.util.List;
 
 /**
@@ -13,7 +13,7 @@ import java.util.List;
  */
 public record GatePartItem(String product, String ref, int index) implements GateScannedGoods {
     @Override
-    public Goods goods() {
-        return new Goods.Loose(List.of(new BatchItems(ref, Ranges.of(index, index))));
+    public EventGoods goods() {
+        return new EventGoods.Loose(List.of(new BatchItems(ref, IndexRanges.of(index, index))));
     }
 }

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.decision;
 
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -45,8 +45,8 @@ public record GatePartUnit(String id, int parts, List<FaultyRange> troubles) imp
     }
 
     @Override
-    public Goods goods() {
-        return Goods.unit(id);
+    public EventGoods goods() {
+        return EventGoods.unit(id);
     }
 
     /** The reasons that concern the unit itself and none of its parts. */

@@ -14,13 +14,13 @@ import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.document.CommittedStep;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.chain.checkpoint.Certificate;
+import com.jitrace.chain.checkpoint.CheckpointCertificate;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.epoch.Succession;
+import com.jitrace.chain.epoch.ValidatorSuccession;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.EntryProof;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.Opening;
+import com.jitrace.chain.merkle.SaltedOpening;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -104,7 +104,7 @@ class DossierWriter {
         SortedSet<String> hashes = texts.stream()
                 .flatMap(text -> DossierDocumentCollector.hashes(text).stream())
                 .collect(Collectors.toCollection(java.util.TreeSet::new));
-        List<Opening> records = databases.inTransaction(self, () -> records(items, hashes));
+        List<SaltedOpening> records = databases.inTransaction(self, () -> records(items, hashes));
         records.forEach(record -> texts.add(DossierDocumentCollector.text(record.canonicalValue())));
         List<CanonicalJson> opened = Stream.concat(
                         attachments.stream().flatMap(one -> Stream.of(one.document(), one.details())),
@@ -149,15 +149,15 @@ class DossierWriter {
     }
 
     /** Left out where the first validators suffice: the first release of chain.jar refuses a file that it does not know. */
-    private Succession succession(EntryProof proof) {
-        boolean byTheFirst = Certificate.parse(proof.checkpoint())
+    private ValidatorSuccession succession(EntryProof proof) {
+        boolean byTheFirst = CheckpointCertificate.parse(proof.checkpoint())
                 .filter(note -> note.certifiedBy(chain.genesis().validatorSet()))
                 .isPresent();
-        return byTheFirst ? Succession.NONE : chain.succession();
+        return byTheFirst ? ValidatorSuccession.NONE : chain.succession();
     }
 
     /** The records to which the entries refer. Records that the chain refused or does not have yet are left out. */
-    private List<Opening> records(List<TraceOrigin.Stretch> items, SortedSet<String> named) {
+    private List<SaltedOpening> records(List<TraceOrigin.Stretch> items, SortedSet<String> named) {
 
         return items.stream()
                 .flatMap(some -> partRepository

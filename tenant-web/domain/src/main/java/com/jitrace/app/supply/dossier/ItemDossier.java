@@ -2,10 +2,10 @@ package com.jitrace.app.supply.dossier;
 
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
-import com.jitrace.chain.epoch.Succession;
+import com.jitrace.chain.epoch.ValidatorSuccession;
 import com.jitrace.chain.gateway.EntryProof;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.Opening;
+import com.jitrace.chain.merkle.SaltedOpening;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -31,10 +31,10 @@ record ItemDossier(
         String of,
         Genesis genesis,
         List<EntryProof> entries,
-        List<Opening> records,
+        List<SaltedOpening> records,
         SortedMap<String, Document> documents,
         String summary) {
-    record Genesis(String chainId, byte[] canonical, Succession succession) {}
+    record Genesis(String chainId, byte[] canonical, ValidatorSuccession succession) {}
 
     /** The content of a document; videos have up to 50 MB and are never completely in memory. */
     interface Document {
@@ -113,7 +113,7 @@ record ItemDossier(
                 .with("leaf", new String(entry.leaf(), StandardCharsets.UTF_8));
     }
 
-    private static Json record(Opening opening) {
+    private static Json record(SaltedOpening opening) {
         return CanonicalJson.EMPTY
                 .with("record", new String(opening.canonicalValue(), StandardCharsets.UTF_8))
                 .with("salt", HexFormat.of().formatHex(opening.salt()));

@@ -1,9 +1,9 @@
 package com.jitrace.app.supply.link;
 
-import com.jitrace.app.goods.movement.ValidatedSteps;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.ValidatedSteps;
 import com.jitrace.app.goods.movement.step.MovementStep;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
@@ -15,7 +15,7 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.UnitRepository;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -64,7 +64,7 @@ class StandInShipper {
                 where)));
         ValidatedSteps checked = movementService.check(steps);
         return checked.refused().stream()
-                .filter(one -> one.step().act() == Act.SHIP)
+                .filter(one -> one.step().act() == AuthorisedAct.SHIP)
                 .map(ValidatedSteps.RefusedStep::refusal)
                 .findFirst()
                 .or(() -> movementService.record(checked, write -> {

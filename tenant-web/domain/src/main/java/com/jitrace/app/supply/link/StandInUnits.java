@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.link;
 
 import com.jitrace.app.goods.expected.ItemValueMap;
-import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.movement.step.MovementStep;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.supplied.SuppliedItemMapping;
@@ -10,7 +10,7 @@ import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.UnitRepository;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.BatchItems;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -66,7 +66,7 @@ final class StandInUnits {
         BatchItems items = new BatchItems(pairs.ref(), pairs.items());
         ItemValueMap<String> units = new ItemValueMap<>("");
         itemEventRepository.near(pairs.ref(), ItemStateRun.Span.of(items), Long.MAX_VALUE).stream()
-                .filter(step -> step.act().equals(Act.SELL.written()))
+                .filter(step -> step.act().equals(AuthorisedAct.SELL.written()))
                 .forEach(sale -> units.put(
                         sale.ref(), sale.first(), sale.last(), sale.prior().unit()));
         return units.of(List.of(items));
@@ -85,7 +85,8 @@ final class StandInUnits {
                 steps.add(new MovementStep(0, pack, new GoodsSelection.OfRanges(unit.items()), where));
             }
             if (!unit.units().isEmpty()) {
-                steps.add(new MovementStep(0, pack, new GoodsSelection.Found(List.of(), List.copyOf(unit.units())), where));
+                steps.add(new MovementStep(
+                        0, pack, new GoodsSelection.Found(List.of(), List.copyOf(unit.units())), where));
             }
         });
         return MovementStep.innermostFirst(steps);

@@ -21,7 +21,7 @@ import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.IndexRanges;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -127,7 +127,7 @@ class SuppliedOriginalReader {
     List<MakersData> data(SuppliedItemMapping pairs) {
         return databases.inTransaction(batch(pairs.ref()).brand(), () -> {
             List<MakersData> all = new ArrayList<>();
-            for (Ranges.Range range : pairs.items().ranges()) {
+            for (IndexRanges.Range range : pairs.items().ranges()) {
                 for (int first = range.first(); first <= range.last(); first += ITEMS_PER_QUERY_MAX) {
                     all.addAll(data(pairs.ref(), first, Math.min(range.last(), first + ITEMS_PER_QUERY_MAX - 1)));
                     partRepository.detachAll();

@@ -6,8 +6,8 @@ import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
-import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.goods.supplied.SuppliedItemMapping;
+import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.notification.NotificationCreator;
@@ -22,11 +22,11 @@ import com.jitrace.app.sync.readmodel.ItemRunTableRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.text.Texts;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Return;
-import com.jitrace.chain.entry.Sell;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.ReturnStatement;
+import com.jitrace.chain.entry.SellStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -103,7 +103,7 @@ class SupplyCanceller {
         return ItemSet.ofItems(shipment.awaitedRows().stream()
                 .flatMap(row -> outbox.certified(row).stream())
                 .flatMap(row -> row.statements().stream())
-                .flatMap(entry -> entry instanceof Sell sale && sale.goods() instanceof Goods.Loose loose
+                .flatMap(entry -> entry instanceof SellStatement sale && sale.goods() instanceof EventGoods.Loose loose
                         ? loose.items().stream()
                         : Stream.empty())
                 .toList());
@@ -149,8 +149,8 @@ class SupplyCanceller {
         return ItemSet.of(itemEventRepository.near(pairs.ref(), List.of(pairs.span()), Long.MAX_VALUE).stream()
                 .filter(step ->
                         step.blockTime() >= time && step.prior().status().equals(ItemState.SOLD))
-                .filter(step ->
-                        List.of(Act.RETURN.written(), Act.CORRECT.written()).contains(step.act()))
+                .filter(step -> List.of(AuthorisedAct.RETURN.written(), AuthorisedAct.CORRECT.written())
+                        .contains(step.act()))
                 .map(step -> new ItemSet.Stretch(step.ref(), new ItemStateRun.Span(step.first(), step.last())))
                 .toList());
     }
@@ -184,9 +184,9 @@ class SupplyCanceller {
     private void recordReturn(SupplyShipment shipment, List<SelectionBrandShare> sold) {
         eventRecorder.write(
                 unitOfWork.user(),
-                eventRecorder.now(Act.RETURN, Optional.of(shipment.where())),
+                eventRecorder.now(AuthorisedAct.RETURN, Optional.of(shipment.where())),
                 sold,
-                (share, details) -> List.of(new Return(share.goods(), details)));
+                (share, details) -> List.of(new ReturnStatement(share.goods(), details)));
     }
 
     @Produces

@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.EntryCertifiedEvent;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -81,7 +81,8 @@ class SupplyReturnListener implements DomainEventListener {
             SupplyShipment shipment = databases.readOnly(sender, () -> supplyShipmentRepository.get(line.shipment()));
             if (shipment.party().equals(entry.author())) {
                 supplySenderContext.runAs(shipment, () -> {
-                    supplyCanceller.takeBack(shipment, line, moved, entry.act().equals(Act.RECEIVE.written()));
+                    supplyCanceller.takeBack(
+                            shipment, line, moved, entry.act().equals(AuthorisedAct.RECEIVE.written()));
                     return true;
                 });
                 runner.wake(WorkKind.SUPPLIES, sender);

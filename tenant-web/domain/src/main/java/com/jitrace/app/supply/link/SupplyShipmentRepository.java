@@ -2,8 +2,8 @@ package com.jitrace.app.supply.link;
 
 import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.selection.ItemSet;
-import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.goods.supplied.SuppliedItemMapping;
+import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.link.SupplyShipment.SupplyStage;
 import com.jitrace.app.supply.part.PartRecordEntry;

@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.link;
 
 import com.jitrace.app.goods.expected.ItemListJoiner;
-import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.movement.step.ManufacturerSupplyPort;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.AuthorisationChooser;
@@ -14,9 +14,9 @@ import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.ApprovedSourceChecker;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.EventGoods;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -81,7 +81,7 @@ class SupplyStarter implements ManufacturerSupplyPort {
                                         new SelectionBrandShare(
                                                 supplier,
                                                 false,
-                                                new Goods.Loose(some),
+                                                new EventGoods.Loose(some),
                                                 Set.of(part.productId()),
                                                 ItemListJoiner.count(some)))))
                         .ifPresent(refusals::add));
@@ -106,7 +106,7 @@ class SupplyStarter implements ManufacturerSupplyPort {
     private Optional<MovementRefusal> unauthorised(PlaceInput where, SelectionBrandShare parts) {
         return unitOfWork.readDatabaseOf(
                 parts.party().organisation(),
-                () -> Stream.of(Act.COMMISSION, Act.SHIP)
+                () -> Stream.of(AuthorisedAct.COMMISSION, AuthorisedAct.SHIP)
                         .flatMap(act -> authorisationChooser.refusal(act, Optional.of(where), parts).stream())
                         .findFirst());
     }

@@ -135,8 +135,8 @@ public class CodeDrawService {
             }
             partDrawRepository.insert(
                     new SupplierCodeBatch(ref, allotment.get().id(), count, who.accountId(), unitOfWork.now()));
-            eventPublisher.publish(
-                    new CodesDrawnEvent(ref, who.organisationName(), granter.get().accountId()));
+            eventPublisher.publish(new CodesDrawnEvent(
+                    ref, who.organisationName(), granter.get().accountId()));
             return new Drawn(ref);
         });
     }

@@ -21,7 +21,8 @@ public class PartDrawRepository {
 
     public List<SupplierCodeBatch> draws(CodeAllotment allotment) {
         return session.createQuery(
-                        "from SupplierCodeBatch d where d.allotmentId = :allotment order by d.drawnAt desc", SupplierCodeBatch.class)
+                        "from SupplierCodeBatch d where d.allotmentId = :allotment order by d.drawnAt desc",
+                        SupplierCodeBatch.class)
                 .setParameter("allotment", allotment.id())
                 .list();
     }

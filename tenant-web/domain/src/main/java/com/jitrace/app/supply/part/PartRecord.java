@@ -4,9 +4,9 @@ import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationDocument;
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.Json;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.merkle.Opening;
+import com.jitrace.chain.merkle.SaltedOpening;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,7 +40,7 @@ public record PartRecord(
     private static final Pattern PRODUCT = Pattern.compile("[0-9a-f]{32}");
 
     /** The opening of a sealed value. */
-    public record Seal(String name, Opening opening) {}
+    public record Seal(String name, SaltedOpening opening) {}
 
     /**
      * The record in its committed form.
@@ -49,7 +49,7 @@ public record PartRecord(
      * @param opening of the whole record, whose commitment is on the chain
      * @param seals openings of the sealed values, by name
      */
-    public record Committed(CanonicalJson content, Opening opening, List<Seal> seals) {
+    public record Committed(CanonicalJson content, SaltedOpening opening, List<Seal> seals) {
         public Committed {
             seals = List.copyOf(seals);
         }
@@ -97,7 +97,7 @@ public record PartRecord(
     /** The same record for other items. */
     public PartRecord about(String ref, int first, int last) {
         return new PartRecord(
-                ref + "/" + Ranges.of(first, last), product, specification, serial, lot, certificate, measured);
+                ref + "/" + IndexRanges.of(first, last), product, specification, serial, lot, certificate, measured);
     }
 
     private String[] places() {
@@ -122,7 +122,7 @@ public record PartRecord(
             boolean sealed = demanded.characteristics().stream()
                     .anyMatch(one -> one.confidential() && one.name().equals(name));
             if (sealed) {
-                Opening opening = new Opening(salts.get(), open.canonical());
+                SaltedOpening opening = new SaltedOpening(salts.get(), open.canonical());
                 seals.add(new Seal(name, opening));
                 rows.add(CanonicalJson.EMPTY
                         .with("name", name)
@@ -138,7 +138,7 @@ public record PartRecord(
                 .with("specification", specification)
                 .with("subject", subject)
                 .with("values", new Json.Array(rows));
-        return new Committed(content, new Opening(salts.get(), content.canonical()), seals);
+        return new Committed(content, new SaltedOpening(salts.get(), content.canonical()), seals);
     }
 
     private CanonicalJson open(String name) {

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.part;
 
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.merkle.Opening;
+import com.jitrace.chain.merkle.SaltedOpening;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
@@ -135,7 +135,7 @@ public class PartRecordEntry {
     }
 
     /** Salt and content, with which the record can be checked against the chain. */
-    public Opening opening() {
-        return new Opening(salt, content.getBytes(StandardCharsets.UTF_8));
+    public SaltedOpening opening() {
+        return new SaltedOpening(salt, content.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationComparison;
 import com.jitrace.app.supply.specification.SpecificationDocument;
-import com.jitrace.chain.merkle.Opening;
+import com.jitrace.chain.merkle.SaltedOpening;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -27,7 +27,7 @@ public class PartRecordViewService {
     public record Row(
             PartRecordEntry stored,
             PartRecord.Read read,
-            Opening opening,
+            SaltedOpening opening,
             boolean own,
             Optional<SpecificationComparison> comparison,
             List<SpecificationDocument> drawings) {}

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.part;
 
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.merkle.Opening;
+import com.jitrace.chain.merkle.SaltedOpening;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
@@ -21,7 +21,7 @@ public class SealedValueOpening {
     @SuppressWarnings("NullAway.Init")
     protected SealedValueOpening() {}
 
-    SealedValueOpening(String recordCommitment, Opening opening) {
+    SealedValueOpening(String recordCommitment, SaltedOpening opening) {
         this.commitment = opening.commitment().hex();
         this.recordCommitment = recordCommitment;
         this.salt = opening.salt();
@@ -40,8 +40,8 @@ public class SealedValueOpening {
         return recordCommitment;
     }
 
-    Opening opening() {
-        return new Opening(salt, content.getBytes(StandardCharsets.UTF_8));
+    SaltedOpening opening() {
+        return new SaltedOpening(salt, content.getBytes(StandardCharsets.UTF_8));
     }
 
     CanonicalJson content() {

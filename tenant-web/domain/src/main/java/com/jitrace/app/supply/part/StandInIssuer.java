@@ -12,9 +12,9 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.BatchQueries;
-import com.jitrace.chain.entry.Cancel;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.CancelStatement;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -133,7 +133,7 @@ public class StandInIssuer {
                             .forEach(some -> outbox.addAgain(
                                     supplier.tenant(),
                                     batch.brand(),
-                                    new Cancel(new Goods.Loose(some), Details.none()))));
+                                    new CancelStatement(new EventGoods.Loose(some), EventDetails.none()))));
             return true;
         });
     }

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.OutboxRepository;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
@@ -30,14 +30,14 @@ public class SupplierOnboardingQueries {
     }
 
     public SupplierProgress read() {
-        if (unitOfWork.inTransaction(() -> outboxRepository.hasAny(Act.SHIP.written()))) {
+        if (unitOfWork.inTransaction(() -> outboxRepository.hasAny(AuthorisedAct.SHIP.written()))) {
             return new SupplierProgress(true, true, true, true);
         }
         return new SupplierProgress(
                 supplierPartService.offers().stream()
                         .anyMatch(offer -> offer.sources().isEmpty()),
                 !supplierPartService.drawn().isEmpty(),
-                unitOfWork.inTransaction(() -> outboxRepository.hasAny(Act.COMMISSION.written())),
+                unitOfWork.inTransaction(() -> outboxRepository.hasAny(AuthorisedAct.COMMISSION.written())),
                 false);
     }
 }

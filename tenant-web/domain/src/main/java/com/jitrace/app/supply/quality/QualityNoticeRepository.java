@@ -54,14 +54,16 @@ class QualityNoticeRepository {
 
     List<QualityNoticeItems> items(QualityNotice notice) {
         return session.createQuery(
-                        "from QualityNoticeItems i where i.id.noticeId = :notice order by i.id.place", QualityNoticeItems.class)
+                        "from QualityNoticeItems i where i.id.noticeId = :notice order by i.id.place",
+                        QualityNoticeItems.class)
                 .setParameter("notice", notice.id())
                 .list();
     }
 
     QualityNoticeGoods goods(QualityNotice notice) {
         return new QualityNoticeGoods(
-                notice.lot(), items(notice).stream().map(QualityNoticeItems::stretch).toList());
+                notice.lot(),
+                items(notice).stream().map(QualityNoticeItems::stretch).toList());
     }
 
     /**

@@ -111,8 +111,8 @@ public class QualityNoticeService {
     private String keepOwn(QualityNotice notice, QualityNoticeGoods goods) {
         qualityNoticeRepository.insert(notice);
         qualityNoticeRepository.keep(notice, "", goods.items(), 0);
-        eventPublisher.publish(
-                new NoticeChangedEvent(unitOfWork.newId(), notice.id(), notice.about(), NoticeChangedEvent.Change.WRITTEN));
+        eventPublisher.publish(new NoticeChangedEvent(
+                unitOfWork.newId(), notice.id(), notice.about(), NoticeChangedEvent.Change.WRITTEN));
         return notice.id();
     }
 

@@ -27,10 +27,14 @@ public class QualityNoticeViewService {
      */
     public record Told(String manufacturer, long toldAt) {}
 
-    public record View(QualityNotice notice, QualityNoticeGoods goods, List<NoticeHandlingStep> steps, List<Told> told) {}
+    public record View(
+            QualityNotice notice, QualityNoticeGoods goods, List<NoticeHandlingStep> steps, List<Told> told) {}
 
     private record Rows(
-            QualityNotice notice, QualityNoticeGoods goods, List<NoticeHandlingStep> steps, List<NoticeDelivery> tellings) {}
+            QualityNotice notice,
+            QualityNoticeGoods goods,
+            List<NoticeHandlingStep> steps,
+            List<NoticeDelivery> tellings) {}
 
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;

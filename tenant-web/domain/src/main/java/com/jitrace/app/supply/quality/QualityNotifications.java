@@ -13,8 +13,8 @@ import java.util.Optional;
 /** Notifies the other side of quality notices, claims and their answers. */
 @ApplicationScoped
 class QualityNotifications {
-    private static final Map<NoticeChangedEvent.Change, String> TOLD_CHANGES =
-            Map.of(NoticeChangedEvent.Change.ENDED, "quality.ended", NoticeChangedEvent.Change.REWORDED, "quality.reworded");
+    private static final Map<NoticeChangedEvent.Change, String> TOLD_CHANGES = Map.of(
+            NoticeChangedEvent.Change.ENDED, "quality.ended", NoticeChangedEvent.Change.REWORDED, "quality.reworded");
 
     @Produces
     DomainEventListener notifier(NotificationCreator notificationCreator) {

@@ -1,9 +1,9 @@
 package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.goods.supplied.SuppliedItemMapping;
 import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.goods.supplied.SupplyLinksChangedEvent;
-import com.jitrace.app.goods.supplied.SuppliedItemMapping;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;

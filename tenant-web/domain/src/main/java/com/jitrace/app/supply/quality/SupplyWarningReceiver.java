@@ -105,7 +105,11 @@ class SupplyWarningReceiver {
             } else {
                 qualityNoticeRepository.replaceItems(notice, left);
             }
-            publish(notice, before.and(warned).isEmpty() ? NoticeChangedEvent.Change.ENDED : NoticeChangedEvent.Change.NARROWED);
+            publish(
+                    notice,
+                    before.and(warned).isEmpty()
+                            ? NoticeChangedEvent.Change.ENDED
+                            : NoticeChangedEvent.Change.NARROWED);
         }
         warning.map(SupplyWarning::fault)
                 .filter(fault -> !left.isEmpty() && !fault.equals(notice.finding()))

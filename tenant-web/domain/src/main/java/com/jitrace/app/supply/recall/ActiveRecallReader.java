@@ -4,7 +4,7 @@ import com.jitrace.app.sync.document.DocumentRepository;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.UnitRepository;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.RecallScope;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -49,7 +49,7 @@ class ActiveRecallReader {
     private RecallProgress progress(BrandRecall recall) {
         List<RecallFlag> flags = recall.inForce();
         RecallFlag first = flags.getFirst();
-        Scope scope = RecalledGoodsNames.scope(flags);
+        RecallScope scope = RecalledGoodsNames.scope(flags);
         Map<String, RecallProgress.Reply> answers = recallAnswerRepository.replies(recall.flags()).stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (older, newer) -> newer));
         return new RecallProgress(

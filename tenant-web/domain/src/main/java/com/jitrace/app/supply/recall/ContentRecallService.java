@@ -5,9 +5,9 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.supply.trace.TraceService;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Limits;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.RecallScope;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -83,7 +83,7 @@ public class ContentRecallService {
         if (affected.isEmpty()) {
             return new NotAsked("recall.unknown-goods");
         }
-        List<Scope> scopes = scopes(affected);
+        List<RecallScope> scopes = scopes(affected);
         if (scopes.size() > REQUESTS_MAX) {
             return new NotAsked("recall.too-much");
         }
@@ -97,21 +97,22 @@ public class ContentRecallService {
     }
 
     /** Divides the items into scopes that one entry can name. */
-    static List<Scope> scopes(List<TraceOrigin.Stretch> affected) {
-        List<Scope> scopes = new ArrayList<>();
-        Map<String, List<Ranges.Range>> open = new TreeMap<>();
+    static List<RecallScope> scopes(List<TraceOrigin.Stretch> affected) {
+        List<RecallScope> scopes = new ArrayList<>();
+        Map<String, List<IndexRanges.Range>> open = new TreeMap<>();
         int ranges = 0;
         int items = 0;
         for (TraceOrigin.Stretch stretch : affected) {
             for (int first = stretch.span().first(); first <= stretch.span().last(); ) {
-                if (ranges == Limits.ENTRY_RANGES_MAX || items == Limits.ENTRY_ITEMS_MAX) {
+                if (ranges == ChainLimits.ENTRY_RANGES_MAX || items == ChainLimits.ENTRY_ITEMS_MAX) {
                     scopes.add(scope(open));
                     open = new TreeMap<>();
                     ranges = 0;
                     items = 0;
                 }
-                int last = (int) Math.min(stretch.span().last(), (long) first + Limits.ENTRY_ITEMS_MAX - items - 1);
-                open.computeIfAbsent(stretch.ref(), ref -> new ArrayList<>()).add(new Ranges.Range(first, last));
+                int last =
+                        (int) Math.min(stretch.span().last(), (long) first + ChainLimits.ENTRY_ITEMS_MAX - items - 1);
+                open.computeIfAbsent(stretch.ref(), ref -> new ArrayList<>()).add(new IndexRanges.Range(first, last));
                 ranges++;
                 items += last - first + 1;
                 first = last + 1;
@@ -123,9 +124,9 @@ public class ContentRecallService {
         return scopes;
     }
 
-    private static Scope scope(Map<String, List<Ranges.Range>> open) {
-        return new Scope.OfItems(open.entrySet().stream()
-                .map(e -> new BatchItems(e.getKey(), new Ranges(e.getValue())))
+    private static RecallScope scope(Map<String, List<IndexRanges.Range>> open) {
+        return new RecallScope.OfItems(open.entrySet().stream()
+                .map(e -> new BatchItems(e.getKey(), new IndexRanges(e.getValue())))
                 .toList());
     }
 }

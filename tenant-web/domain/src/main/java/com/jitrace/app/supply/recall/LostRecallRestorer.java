@@ -3,8 +3,8 @@ package com.jitrace.app.supply.recall;
 import com.jitrace.app.sync.document.DocumentRepository;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.chain.entry.Recall;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.RecallScope;
+import com.jitrace.chain.entry.RecallStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Map;
@@ -22,18 +22,19 @@ public class LostRecallRestorer {
         this.documentRepository = documentRepository;
     }
 
-    public String subject(Scope scope) {
+    public String subject(RecallScope scope) {
         return recalledGoodsNames.subject(scope);
     }
 
     /** The chain has only the hash of the brand's text; if the backup lacks the text, consumers read a general one. */
-    public Recall withText(Recall lost) {
+    public RecallStatement withText(RecallStatement lost) {
         if (lost.doc().flatMap(hash -> documentRepository.document(hash)).isPresent()) {
             return lost;
         }
         RecallNotice notice =
                 general(Language.ENGLISH, Map.of(Language.CHINESE.tag(), general(Language.CHINESE, Map.of())));
-        return new Recall(lost.scope(), lost.reason(), Optional.of(documentRepository.storeDocument(notice.json())));
+        return new RecallStatement(
+                lost.scope(), lost.reason(), Optional.of(documentRepository.storeDocument(notice.json())));
     }
 
     private static RecallNotice general(Language language, Map<String, RecallNotice> translations) {

@@ -7,8 +7,8 @@ import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.RecallScope;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -36,9 +36,9 @@ final class RecallAffectedItemFinder {
     }
 
     /** The effect of a recall with these scopes, which do not overlap; empty without any, or when the chain lacks the goods of one. */
-    Optional<RecallImpact> of(List<Scope> scopes) {
+    Optional<RecallImpact> of(List<RecallScope> scopes) {
         RecallImpact effect = RecallImpact.NOTHING;
-        for (Scope scope : scopes) {
+        for (RecallScope scope : scopes) {
             Optional<List<Span>> spans = spans(scope);
             if (spans.isEmpty()) {
                 return Optional.empty();
@@ -52,12 +52,12 @@ final class RecallAffectedItemFinder {
         return scopes.isEmpty() ? Optional.empty() : Optional.of(effect);
     }
 
-    Optional<RecallImpact> of(Scope scope) {
+    Optional<RecallImpact> of(RecallScope scope) {
         return of(List.of(scope));
     }
 
     /** The states that the covered items are in. */
-    Set<ItemState> states(List<Scope> scopes) {
+    Set<ItemState> states(List<RecallScope> scopes) {
         return scopes.stream()
                 .flatMap(scope -> spans(scope).orElse(List.of()).stream())
                 .flatMap(span -> readModelQueries.runs(span.ref(), span.first(), span.last()).stream())
@@ -66,7 +66,7 @@ final class RecallAffectedItemFinder {
     }
 
     /** The indices of the covered items, by batch. */
-    Map<String, BitSet> indices(Scope scope) {
+    Map<String, BitSet> indices(RecallScope scope) {
         Map<String, BitSet> all = new HashMap<>();
         for (Span span : spans(scope).orElse(List.of())) {
             all.computeIfAbsent(span.ref(), ref -> new BitSet()).set(span.first(), span.last() + 1);
@@ -74,21 +74,21 @@ final class RecallAffectedItemFinder {
         return all;
     }
 
-    private Optional<List<Span>> spans(Scope scope) {
-        if (scope instanceof Scope.OfProduct product) {
+    private Optional<List<Span>> spans(RecallScope scope) {
+        if (scope instanceof RecallScope.OfProduct product) {
             return readModelQueries
                     .product(product.product())
                     .map(known -> readModelQueries.batchesOf(known.id()).stream()
                             .map(RecallAffectedItemFinder::whole)
                             .toList());
-        } else if (scope instanceof Scope.OfBatch batch) {
+        } else if (scope instanceof RecallScope.OfBatch batch) {
             return readModelQueries.batch(batch.batch()).map(known -> List.of(whole(known)));
-        } else if (scope instanceof Scope.OfItems some) {
+        } else if (scope instanceof RecallScope.OfItems some) {
             return items(some.items());
-        } else if (scope instanceof Scope.OfLot lot) {
+        } else if (scope instanceof RecallScope.OfLot lot) {
             return recallQueries.findLot(lot.lot()).map(known -> spans(readModelQueries.madeIn(known.id())));
         }
-        String unit = ((Scope.OfUnit) scope).unit();
+        String unit = ((RecallScope.OfUnit) scope).unit();
 
         return unitRepository
                 .find(unit)
@@ -110,7 +110,7 @@ final class RecallAffectedItemFinder {
         List<Span> spans = new ArrayList<>();
         for (BatchItems ofBatch : items) {
             Optional<CertifiedBatch> batch = readModelQueries.batch(ofBatch.batch());
-            for (Ranges.Range range : ofBatch.ranges().ranges()) {
+            for (IndexRanges.Range range : ofBatch.ranges().ranges()) {
                 if (batch.isEmpty() || range.last() >= batch.get().count()) {
                     return Optional.empty();
                 }

@@ -5,11 +5,10 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalHandler;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.chain.block.Executed;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
-import com.jitrace.chain.entry.Recall;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.RecallScope;
+import com.jitrace.chain.entry.RecallStatement;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -46,14 +45,14 @@ public class RecallApprovalHandler implements ApprovalHandler {
         CanonicalJson content = request.content();
         Optional<String> notice = Optional.of(content.text(RecallService.NOTICE));
         List<Statement> recalls = scopes(content)
-                .<Statement>map(scope -> new Recall(scope, Optional.of(REASON), notice))
+                .<Statement>map(scope -> new RecallStatement(scope, Optional.of(REASON), notice))
                 .toList();
         long row =
                 outbox.add(decider.organisation(), content.text(RecallService.BRAND_PARTY), "recall", decider, recalls);
         return new Executed("submission:" + row);
     }
 
-    static Stream<Scope> scopes(CanonicalJson content) {
+    static Stream<RecallScope> scopes(CanonicalJson content) {
         if (!(content.fields().get(RecallService.SCOPE) instanceof CanonicalJson first)) {
             throw new IllegalStateException("a request for a recall without its goods");
         }
@@ -61,6 +60,6 @@ public class RecallApprovalHandler implements ApprovalHandler {
                 ? array.values()
                 : List.of();
         return Stream.concat(Stream.of(first), further.stream().map(CanonicalJson.class::cast))
-                .map(Scope::parse);
+                .map(RecallScope::parse);
     }
 }

@@ -5,9 +5,8 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalHandler;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.chain.block.Executed;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Lift;
+import com.jitrace.chain.entry.LiftRecallStatement;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -39,7 +38,7 @@ public class RecallLiftApprovalHandler implements ApprovalHandler {
     public Execution execute(SignedInUser decider, ApprovalRequest request) {
         CanonicalJson content = request.content();
         List<Statement> lifts = RecallApprovalHandler.scopes(content)
-                .<Statement>map(scope -> new Lift(scope, Optional.empty(), Optional.empty()))
+                .<Statement>map(scope -> new LiftRecallStatement(scope, Optional.empty(), Optional.empty()))
                 .toList();
         long row = outbox.add(decider.organisation(), content.text(RecallService.BRAND_PARTY), "lift", decider, lifts);
         return new Executed("submission:" + row);

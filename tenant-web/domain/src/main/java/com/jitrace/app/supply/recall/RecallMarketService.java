@@ -11,7 +11,7 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.app.text.Language;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.RecallScope;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ public class RecallMarketService {
     }
 
     /** Where the goods were sold or are, and the territories of their partners, who may record nothing. Without scopes, those of all partners. */
-    public List<RecallMarket> of(List<Scope> scopes) {
+    public List<RecallMarket> of(List<RecallScope> scopes) {
         Map<Language, List<String>> countries = new LinkedHashMap<>();
         unitOfWork
                 .inTransaction(() -> countries(scopes))
@@ -72,7 +72,7 @@ public class RecallMarketService {
                 .keySet();
     }
 
-    private List<String> countries(List<Scope> scopes) {
+    private List<String> countries(List<RecallScope> scopes) {
         Set<ItemState> states =
                 new RecallAffectedItemFinder(recallQueries, unitRepository, readModelQueries).states(scopes);
         Set<String> holders = states.stream()

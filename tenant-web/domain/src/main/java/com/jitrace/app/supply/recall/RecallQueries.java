@@ -7,8 +7,8 @@ import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Limits;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.entry.RecallScope;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ public class RecallQueries {
                 .list()) {
             long id = Optional.ofNullable(
                             continued.get(List.<Object>of(flag.leafIndex(), flag.blockTime(), flag.doc())))
-                    .filter(first -> inForce.getOrDefault(first, 0) < Limits.ENTRY_RANGES_MAX)
+                    .filter(first -> inForce.getOrDefault(first, 0) < ChainLimits.ENTRY_RANGES_MAX)
                     .orElse(flag.leafIndex());
             byId.computeIfAbsent(id, first -> new ArrayList<>()).add(flag);
             if (flag.lifted()) {
@@ -92,7 +92,7 @@ public class RecallQueries {
                 .map(flags -> coverageOf(flags));
     }
 
-    List<String> names(List<Scope> scopes) {
+    List<String> names(List<RecallScope> scopes) {
         return productRepository.names(
                 scopes.stream().flatMap(scope -> ids(scope)).distinct().toList());
     }
@@ -109,14 +109,14 @@ public class RecallQueries {
                         .indices(RecalledGoodsNames.scope(flags)));
     }
 
-    private Stream<String> ids(Scope scope) {
+    private Stream<String> ids(RecallScope scope) {
         return switch (scope) {
-            case Scope.OfProduct product -> Stream.of(product.product());
-            case Scope.OfLot lot -> findLot(lot.lot()).stream().map(CertifiedLot::productId);
-            case Scope.OfBatch batch -> batchQueries.ofBatches(Stream.of(batch.batch()));
-            case Scope.OfItems some ->
+            case RecallScope.OfProduct product -> Stream.of(product.product());
+            case RecallScope.OfLot lot -> findLot(lot.lot()).stream().map(CertifiedLot::productId);
+            case RecallScope.OfBatch batch -> batchQueries.ofBatches(Stream.of(batch.batch()));
+            case RecallScope.OfItems some ->
                 batchQueries.ofBatches(some.items().stream().map(BatchItems::batch));
-            case Scope.OfUnit unit ->
+            case RecallScope.OfUnit unit ->
                 batchQueries.ofBatches(
                         unitRepository.packings(unit.unit()).stream().map(step -> step.ref()));
         };

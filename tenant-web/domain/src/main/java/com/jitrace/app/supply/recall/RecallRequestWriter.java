@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.approval.ApprovalQuestion;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.sync.document.DocumentRepository;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.RecallScope;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -49,7 +49,7 @@ class RecallRequestWriter {
     }
 
     /** Returns the id of the request. */
-    String ask(String kind, Scope scope, CanonicalJson content) {
+    String ask(String kind, RecallScope scope, CanonicalJson content) {
         return approvalService
                 .ask(new ApprovalQuestion(kind, recalledGoodsNames.subject(scope), content))
                 .id();

@@ -5,7 +5,7 @@ import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.UnitRepository;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.RecallScope;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -26,17 +26,17 @@ class RecallScopeResolver {
     }
 
     /** What a recall by this name has left in force. Items are lifted with a unit only if they were recalled with the same words. */
-    static List<Scope> toLift(List<Scope> named, List<RecallFlag> inForce) {
+    static List<RecallScope> toLift(List<RecallScope> named, List<RecallFlag> inForce) {
         List<RecallFlag> own = inForce.stream()
                 .filter(flag -> Set.of("lot", "unit").contains(flag.target().scope())
                         && named.contains(RecalledGoodsNames.scope(List.of(flag))))
                 .toList();
-        List<Scope> scopes = new ArrayList<>(own.stream()
+        List<RecallScope> scopes = new ArrayList<>(own.stream()
                 .map(flag -> RecalledGoodsNames.scope(List.of(flag)))
                 .distinct()
                 .toList());
         Set<String> notices = own.stream().map(RecallFlag::doc).collect(Collectors.toSet());
-        boolean emptied = named.stream().allMatch(Scope.OfItems.class::isInstance);
+        boolean emptied = named.stream().allMatch(RecallScope.OfItems.class::isInstance);
         ItemSet recalled = ItemSet.of(inForce.stream()
                 .filter(flag -> flag.target().scope().equals("items") && (emptied || notices.contains(flag.doc())))
                 .map(flag -> new ItemSet.Stretch(
@@ -45,14 +45,14 @@ class RecallScopeResolver {
                                 flag.target().first(), flag.target().last())))
                 .toList());
         ItemSet former = ItemSet.ofItems(named.stream()
-                .flatMap(scope -> scope instanceof Scope.OfItems some ? some.items().stream() : Stream.empty())
+                .flatMap(scope -> scope instanceof RecallScope.OfItems some ? some.items().stream() : Stream.empty())
                 .toList());
         scopes.addAll(scopes(former.and(recalled)));
         return scopes.isEmpty() ? named.stream().limit(1).toList() : scopes;
     }
 
     /** The unit, unless it is empty, and the items that have left it: the chain flags only what is inside. */
-    List<Scope> ofUnit(String unit) {
+    List<RecallScope> ofUnit(String unit) {
 
         ItemSet inside = ItemSet.of(unitRepository.contents(unit).stream()
                 .map(row -> new ItemSet.Stretch(row.ref(), row.run().span()))
@@ -60,11 +60,11 @@ class RecallScopeResolver {
         ItemSet ever = ItemSet.of(unitRepository.packings(unit).stream()
                 .map(step -> new ItemSet.Stretch(step.ref(), new ItemStateRun.Span(step.first(), step.last())))
                 .toList());
-        Stream<Scope> itself = inside.isEmpty() ? Stream.empty() : Stream.of(new Scope.OfUnit(unit));
+        Stream<RecallScope> itself = inside.isEmpty() ? Stream.empty() : Stream.of(new RecallScope.OfUnit(unit));
         return Stream.concat(itself, scopes(ever.without(inside)).stream()).toList();
     }
 
-    private static List<Scope> scopes(ItemSet items) {
+    private static List<RecallScope> scopes(ItemSet items) {
         return ContentRecallService.scopes(items.stretches().stream()
                 .map(some -> new TraceOrigin.Stretch(some.ref(), some.span()))
                 .toList());

@@ -10,7 +10,7 @@ import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.RecallScope;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -75,7 +75,7 @@ public class RecallService {
     }
 
     /** The effect that a recall with these scopes would have now; empty when this brand has no such goods on the chain. */
-    public Optional<RecallImpact> simulate(List<Scope> scopes) {
+    public Optional<RecallImpact> simulate(List<RecallScope> scopes) {
         return unitOfWork.inTransaction(
                 () -> new RecallAffectedItemFinder(recallQueries, unitRepository, readModelQueries).of(scopes));
     }
@@ -85,12 +85,12 @@ public class RecallService {
      *
      * @param product keeps to the lot of this product
      */
-    public List<Scope> named(String lotOrUnit, Optional<String> product) {
+    public List<RecallScope> named(String lotOrUnit, Optional<String> product) {
         return unitOfWork.inTransaction(() -> recalledGoodsNames.named(lotOrUnit.trim(), product));
     }
 
     /** Of the scopes that {@link #named} gave, what has to be lifted to end their recall. */
-    public List<Scope> toLift(List<Scope> named) {
+    public List<RecallScope> toLift(List<RecallScope> named) {
         return unitOfWork.inTransaction(() -> RecallScopeResolver.toLift(
                 named,
                 recallQueries.ownRecalls().stream()
@@ -104,12 +104,12 @@ public class RecallService {
     }
 
     /** Requests one recall of all these scopes; it is called after the first. */
-    public Asking ask(List<Scope> scopes, RecallNotice notice) {
+    public Asking ask(List<RecallScope> scopes, RecallNotice notice) {
         return ask("recall", scopes, () -> recallRequestWriter.words(notice));
     }
 
     /** Requests recalls for all these scopes and runs the occasion's own writes, all in one transaction. */
-    Together askTogether(List<Scope> scopes, RecallNotice notice, ContentRecallService.Occasion occasion) {
+    Together askTogether(List<RecallScope> scopes, RecallNotice notice, ContentRecallService.Occasion occasion) {
         SignedInUser who = unitOfWork.user();
         String party = organisationDirectory.brandParty(who.organisation());
         return unitOfWork.inDatabaseOf(who.organisation(), () -> {
@@ -134,16 +134,16 @@ public class RecallService {
         });
     }
 
-    private static CanonicalJson content(CanonicalJson words, String party, RecallImpact effect, Scope scope) {
-        return words.with(BRAND_PARTY, party).with("items", effect.items()).with(SCOPE, Scope.write(scope));
+    private static CanonicalJson content(CanonicalJson words, String party, RecallImpact effect, RecallScope scope) {
+        return words.with(BRAND_PARTY, party).with("items", effect.items()).with(SCOPE, RecallScope.write(scope));
     }
 
     /** Requests the lifting of a recall. */
-    public Asking askToLift(List<Scope> scopes) {
+    public Asking askToLift(List<RecallScope> scopes) {
         return ask("recall.lift", scopes, () -> CanonicalJson.EMPTY);
     }
 
-    private Asking ask(String kind, List<Scope> scopes, Supplier<CanonicalJson> words) {
+    private Asking ask(String kind, List<RecallScope> scopes, Supplier<CanonicalJson> words) {
         SignedInUser who = unitOfWork.user();
         String party = organisationDirectory.brandParty(who.organisation());
         return unitOfWork.inDatabaseOf(who.organisation(), () -> {
@@ -156,8 +156,10 @@ public class RecallService {
             if (scopes.size() > 1) {
                 content = content.with(
                         FURTHER_SCOPES,
-                        new Json.Array(
-                                scopes.stream().skip(1).<Json>map(Scope::write).toList()));
+                        new Json.Array(scopes.stream()
+                                .skip(1)
+                                .<Json>map(RecallScope::write)
+                                .toList()));
             }
             return new Asked(recallRequestWriter.ask(kind, scopes.getFirst(), content), effect.get());
         });
@@ -171,7 +173,7 @@ public class RecallService {
      */
     public record Published(
             long id,
-            Scope scope,
+            RecallScope scope,
             String subject,
             List<String> products,
             Optional<RecallNotice> notice,
@@ -196,7 +198,7 @@ public class RecallService {
     private Published published(BrandRecall recall) {
         List<RecallFlag> flags = recall.original();
         List<RecallFlag> inForce = recall.inForce();
-        Scope scope = RecalledGoodsNames.scope(inForce.isEmpty() ? flags : inForce);
+        RecallScope scope = RecalledGoodsNames.scope(inForce.isEmpty() ? flags : inForce);
         return new Published(
                 flags.getFirst().leafIndex(),
                 scope,

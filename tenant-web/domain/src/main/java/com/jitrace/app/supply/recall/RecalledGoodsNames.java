@@ -7,8 +7,8 @@ import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.sync.readmodel.BatchQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.RecallScope;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -42,15 +42,15 @@ class RecalledGoodsNames {
     }
 
     /** The goods of one entry's flags. An entry has several flags only when it names items. */
-    static Scope scope(List<RecallFlag> flags) {
+    static RecallScope scope(List<RecallFlag> flags) {
         RecallFlag.Target first = flags.getFirst().target();
         return switch (first.scope()) {
-            case "product" -> new Scope.OfProduct(first.target());
-            case "batch" -> new Scope.OfBatch(first.target());
-            case "lot" -> new Scope.OfLot(first.target());
-            case "unit" -> new Scope.OfUnit(first.target());
+            case "product" -> new RecallScope.OfProduct(first.target());
+            case "batch" -> new RecallScope.OfBatch(first.target());
+            case "lot" -> new RecallScope.OfLot(first.target());
+            case "unit" -> new RecallScope.OfUnit(first.target());
             default ->
-                new Scope.OfItems(new GoodsSelection.OfRanges(flags.stream()
+                new RecallScope.OfItems(new GoodsSelection.OfRanges(flags.stream()
                                 .map(RecallFlag::target)
                                 .map(items -> new GoodsSelection.Range(items.target(), items.first(), items.last()))
                                 .toList())
@@ -59,14 +59,14 @@ class RecalledGoodsNames {
     }
 
     /** The goods in words for pages, where items are counted from 1. */
-    String subject(Scope scope) {
-        if (scope instanceof Scope.OfProduct product) {
+    String subject(RecallScope scope) {
+        if (scope instanceof RecallScope.OfProduct product) {
             return productRepository.find(product.product()).map(Product::name).orElse(product.product());
-        } else if (scope instanceof Scope.OfLot lot) {
+        } else if (scope instanceof RecallScope.OfLot lot) {
             return lotRepository.label(lot.lot()).orElse(lot.lot());
-        } else if (scope instanceof Scope.OfUnit unit) {
+        } else if (scope instanceof RecallScope.OfUnit unit) {
             return unitLabelRepository.sscc(unit.unit()).orElse(unit.unit());
-        } else if (scope instanceof Scope.OfItems some) {
+        } else if (scope instanceof RecallScope.OfItems some) {
             List<String> parts = some.items().stream()
                     .map(one -> one.batch() + " "
                             + one.ranges().ranges().stream()
@@ -76,10 +76,10 @@ class RecalledGoodsNames {
             String all = String.join(", ", parts);
             return all.length() <= SUBJECT_CHARACTERS_MAX ? all : all.substring(0, SUBJECT_CHARACTERS_MAX - 1) + "…";
         }
-        return ((Scope.OfBatch) scope).batch();
+        return ((RecallScope.OfBatch) scope).batch();
     }
 
-    private static String counted(Ranges.Range range) {
+    private static String counted(IndexRanges.Range range) {
         int first = range.first() + 1;
         return range.count() == 1 ? String.valueOf(first) : first + "–" + (range.last() + 1);
     }
@@ -87,11 +87,11 @@ class RecalledGoodsNames {
     /**
      * The lots with this label, of all products or of one; otherwise the unit with this SSCC or id, and the items that were in it and have left it.
      */
-    List<Scope> named(String label, Optional<String> product) {
-        List<Scope> found = lotRepository.labelled(label).stream()
+    List<RecallScope> named(String label, Optional<String> product) {
+        List<RecallScope> found = lotRepository.labelled(label).stream()
                 .filter(lot -> product.map(lot.productId()::equals).orElse(true))
                 .filter(lot -> batchQueries.findLot(lot.id()).isPresent())
-                .<Scope>map(lot -> new Scope.OfLot(lot.id()))
+                .<RecallScope>map(lot -> new RecallScope.OfLot(lot.id()))
                 .toList();
         return found.isEmpty()
                 ? unitLabelRepository

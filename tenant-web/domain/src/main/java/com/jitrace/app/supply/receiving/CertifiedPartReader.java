@@ -145,7 +145,8 @@ final class CertifiedPartReader {
             return new GateScanFacts.Warnings(
                     found.contains(PartUsabilityCheck.Obstacle.RECALLED)
                             || found.contains(PartUsabilityCheck.Obstacle.RECALLED_INSIDE),
-                    found.contains(PartUsabilityCheck.Obstacle.HELD) || found.contains(PartUsabilityCheck.Obstacle.HELD_INSIDE),
+                    found.contains(PartUsabilityCheck.Obstacle.HELD)
+                            || found.contains(PartUsabilityCheck.Obstacle.HELD_INSIDE),
                     obstacles.expiry(run.state()),
                     List.of());
         }

@@ -4,12 +4,12 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.decision.GateScannedGoods;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.GatePartItem;
 import com.jitrace.app.supply.decision.GatePartUnit;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.GateScanFacts;
+import com.jitrace.app.supply.decision.GateScannedGoods;
 import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.gate.GatePartNumbers;
 import com.jitrace.app.supply.gate.GatePartRepository;
@@ -18,7 +18,7 @@ import com.jitrace.app.supply.gate.ReceivingGateRepository;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -99,7 +99,7 @@ public class GateClearingService {
             return new NotCleared("receiving.words");
         }
         OrganisationParties self = partFactCollector.self(unitOfWork.user().organisation());
-        Optional<MovementRefusal> refusal = refusal(self, Act.SHIP, () -> waiting(self, goods));
+        Optional<MovementRefusal> refusal = refusal(self, AuthorisedAct.SHIP, () -> waiting(self, goods));
         if (refusal.isPresent()) {
             return new NotCleared(refusal.get());
         }
@@ -129,7 +129,7 @@ public class GateClearingService {
 
     /** Asks the rules for movements, before the gates are locked. */
     private Optional<MovementRefusal> refusal(
-            OrganisationParties self, Act act, Supplier<Optional<WaitingGoods>> find) {
+            OrganisationParties self, AuthorisedAct act, Supplier<Optional<WaitingGoods>> find) {
         Optional<GateMovement> movement = unitOfWork.inDatabaseOf(
                 self.organisation(),
                 () -> find.get()
@@ -163,7 +163,8 @@ public class GateClearingService {
                         && unit.parts().stream().allMatch(part -> !part.isArriving() && lies(part));
     }
 
-    private Outcome sendBack(OrganisationParties self, GateScannedGoods arrival, List<GatePartFacts> parts, String words) {
+    private Outcome sendBack(
+            OrganisationParties self, GateScannedGoods arrival, List<GatePartFacts> parts, String words) {
         if (parts.getFirst().sender().isEmpty()) {
             return new NotCleared("receiving.no-sender");
         }
@@ -191,7 +192,7 @@ public class GateClearingService {
     /** Opens a unit that was put aside. Its good parts come in if their sample is measured; all others stay at the gate, loose. */
     public Outcome open(String unit) {
         OrganisationParties self = partFactCollector.self(unitOfWork.user().organisation());
-        Optional<MovementRefusal> refusal = refusal(self, Act.RECEIVE, () -> waiting(self, unit));
+        Optional<MovementRefusal> refusal = refusal(self, AuthorisedAct.RECEIVE, () -> waiting(self, unit));
         if (refusal.isPresent()) {
             return new NotCleared(refusal.get());
         }

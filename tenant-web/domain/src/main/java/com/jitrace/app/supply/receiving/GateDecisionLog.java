@@ -2,19 +2,19 @@ package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
-import com.jitrace.app.supply.decision.GateScannedGoods;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.GateRefusalReason;
+import com.jitrace.app.supply.decision.GateScannedGoods;
 import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.sync.document.DocumentRepository;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Observe;
-import com.jitrace.chain.entry.Place;
-import com.jitrace.chain.entry.Receive;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.EventPlace;
+import com.jitrace.chain.entry.ObserveStatement;
+import com.jitrace.chain.entry.ReceiveStatement;
+import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -84,9 +84,9 @@ class GateDecisionLog {
                 clock.millis(),
                 who);
         String doc = documentRepository.storeDocument(GateScan.document(verdict, gate.lastDoc()));
-        Details details = Details.none()
+        EventDetails details = EventDetails.none()
                 .withAt(entry.scan().at())
-                .withPlace(Place.of(gate.region()))
+                .withPlace(EventPlace.of(gate.region()))
                 .withDoc(doc);
         long row = 0;
         // a part that waits for its record is not refused, so its journey stays clean
@@ -118,14 +118,14 @@ class GateDecisionLog {
      * The chain has no refusal of a shipment, and receives a unit only as a whole. So goods that go back are received and shipped in one batch, and
      * parts that stay at the gate when their unit is opened are shipped to this organisation itself: at no block are they in its stock.
      */
-    private static List<? extends Statement> statements(Entry entry, String brandParty, Details details) {
-        Goods goods = entry.arrival().orElseThrow().goods();
-        Receive receipt = new Receive(goods, details);
+    private static List<? extends Statement> statements(Entry entry, String brandParty, EventDetails details) {
+        EventGoods goods = entry.arrival().orElseThrow().goods();
+        ReceiveStatement receipt = new ReceiveStatement(goods, details);
         if (entry.is(GateRefusalReason.SENT_BACK)) {
             GatePartFacts first = entry.parts().getFirst();
             return first.isArriving()
-                    ? List.of(receipt, new Ship(goods, first.sender(), details))
-                    : List.of(new Ship(GatePartFacts.goods(entry.parts()), first.sender(), details));
+                    ? List.of(receipt, new ShipStatement(goods, first.sender(), details))
+                    : List.of(new ShipStatement(GatePartFacts.goods(entry.parts()), first.sender(), details));
         }
         if (entry.decision().isAccepted() || entry.is(GateRefusalReason.OPENED)) {
             List<GatePartFacts> staying = entry.parts().stream()
@@ -133,10 +133,10 @@ class GateDecisionLog {
                     .toList();
             return staying.isEmpty()
                     ? List.of(receipt)
-                    : List.of(receipt, new Ship(GatePartFacts.goods(staying), brandParty, details));
+                    : List.of(receipt, new ShipStatement(GatePartFacts.goods(staying), brandParty, details));
         }
         return entry.decision().reasons().stream()
-                .map(reason -> new Observe(goods, reason.onChain(), details))
+                .map(reason -> new ObserveStatement(goods, reason.onChain(), details))
                 .toList();
     }
 }

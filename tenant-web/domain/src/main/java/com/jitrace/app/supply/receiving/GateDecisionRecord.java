@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.supply.decision.GateScannedGoods;
 import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.GateScannedGoods;
 import java.util.Optional;
 
 /**

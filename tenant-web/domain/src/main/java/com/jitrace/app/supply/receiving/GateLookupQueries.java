@@ -3,8 +3,8 @@ package com.jitrace.app.supply.receiving;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.gate.ReceivingGateRepository;
-import com.jitrace.chain.entry.Act;
-import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.EventGoods;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -32,7 +32,7 @@ class GateLookupQueries {
     }
 
     /** Empty when there is no such gate or nothing to move. */
-    Optional<GateMovement> movementAt(String gate, Act act, Goods goods, List<GatePartFacts> parts) {
+    Optional<GateMovement> movementAt(String gate, AuthorisedAct act, EventGoods goods, List<GatePartFacts> parts) {
         return parts.isEmpty()
                 ? Optional.empty()
                 : Optional.ofNullable(session.find(ReceivingGate.class, Sql.ascii(gate)))

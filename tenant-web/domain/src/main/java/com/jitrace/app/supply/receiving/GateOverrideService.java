@@ -19,8 +19,7 @@ import com.jitrace.app.supply.gate.GatePartRepository;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.gate.ReceivingGateRepository;
 import com.jitrace.app.supply.specification.SpecificationCharacteristic;
-import com.jitrace.chain.block.Executed;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -226,7 +225,7 @@ public class GateOverrideService implements ApprovalHandler {
                     gateScanRepository.find(request.content().text("scan")).orElseThrow();
             GatePartItem item = scan.item().orElseThrow();
             List<GatePartFacts> part = partFactCollector.certified(self, item.ref(), item.index());
-            return gateLookupQueries.movementAt(scan.gateId(), Act.RECEIVE, item.goods(), part);
+            return gateLookupQueries.movementAt(scan.gateId(), AuthorisedAct.RECEIVE, item.goods(), part);
         });
         return receipt.flatMap(one -> partFactCollector.refusal(self.organisation(), one))
                 .map(refusal -> new Hindered(refusal.code(), refusal.textArguments()));

@@ -7,8 +7,8 @@ import com.jitrace.app.supply.decision.GateScanFacts;
 import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.gate.GatePartNumbers;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.IndexRanges;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -75,15 +75,15 @@ record GatePartFacts(
     }
 
     /** The parts as an entry names them. */
-    static Goods goods(List<GatePartFacts> parts) {
-        return new Goods.Loose(parts.stream()
+    static EventGoods goods(List<GatePartFacts> parts) {
+        return new EventGoods.Loose(parts.stream()
                 .map(GatePartFacts::item)
                 .collect(Collectors.groupingBy(GatePartItem::ref, TreeMap::new, Collectors.toList()))
                 .entrySet()
                 .stream()
                 .map(batch -> new BatchItems(
                         batch.getKey(),
-                        Ranges.ofIndices(batch.getValue().stream()
+                        IndexRanges.ofIndices(batch.getValue().stream()
                                 .mapToInt(GatePartItem::index)
                                 .sorted()
                                 .toArray())))

@@ -28,9 +28,11 @@ record GateSampler(PartRepository partRepository, GateCountRepository gateCountR
     /** How many of these parts must still be measured before all of them come in. */
     long missing(List<GatePartFacts> parts) {
         long missing = 0;
-        for (Map.Entry<GateDecisionCounts.Id, List<GatePartFacts>> some : byCount(parts).entrySet()) {
+        for (Map.Entry<GateDecisionCounts.Id, List<GatePartFacts>> some :
+                byCount(parts).entrySet()) {
             if (isMeasured(some.getKey().productId())) {
-                GateDecisionCounts count = gateCountRepository.find(some.getKey()).orElse(null);
+                GateDecisionCounts count =
+                        gateCountRepository.find(some.getKey()).orElse(null);
                 long passed = some.getValue().stream()
                         .filter(part -> part.standing().sample() == GatePartState.Sample.PASSED)
                         .count();

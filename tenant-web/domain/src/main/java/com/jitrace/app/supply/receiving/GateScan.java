@@ -1,10 +1,10 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.supply.decision.GateScannedGoods;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.GatePartItem;
 import com.jitrace.app.supply.decision.GatePartUnit;
 import com.jitrace.app.supply.decision.GateRefusalReason;
+import com.jitrace.app.supply.decision.GateScannedGoods;
 import com.jitrace.app.supply.decision.GateVerdictKind;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.app.supply.specification.SpecificationCharacteristic;

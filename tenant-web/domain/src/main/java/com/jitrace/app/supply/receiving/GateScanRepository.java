@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.supply.decision.GateScannedGoods;
 import com.jitrace.app.supply.decision.GatePartItem;
 import com.jitrace.app.supply.decision.GatePartUnit;
+import com.jitrace.app.supply.decision.GateScannedGoods;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;

@@ -12,11 +12,11 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.decision.GateScannedGoods;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.GatePartItem;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.GateScanFacts;
+import com.jitrace.app.supply.decision.GateScannedGoods;
 import com.jitrace.app.supply.decision.ScanRequest;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.app.supply.gate.GatePartNumbers;
@@ -29,9 +29,9 @@ import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.EventGoods;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -271,11 +271,14 @@ public class GateScanService {
     private Optional<GateMovement> receipt(String gate, List<GatePartFacts> part, Optional<GateUnitFacts> unit) {
         if (unit.isPresent()) {
             return gateLookupQueries.movementAt(
-                    gate, Act.RECEIVE, Goods.unit(unit.get().id()), unit.get().parts());
+                    gate,
+                    AuthorisedAct.RECEIVE,
+                    EventGoods.unit(unit.get().id()),
+                    unit.get().parts());
         }
         return part.isEmpty()
                 ? Optional.empty()
-                : gateLookupQueries.movementAt(gate, Act.RECEIVE, GatePartFacts.goods(part), part);
+                : gateLookupQueries.movementAt(gate, AuthorisedAct.RECEIVE, GatePartFacts.goods(part), part);
     }
 
     private Answer one(ReceivingGate gate, Asked asked, Seen seen, MovementRuleResult ofRules) {

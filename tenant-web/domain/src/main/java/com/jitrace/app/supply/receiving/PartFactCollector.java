@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
-import com.jitrace.app.goods.movement.MovementRules;
 import com.jitrace.app.goods.movement.MovementRuleResult;
+import com.jitrace.app.goods.movement.MovementRules;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;

@@ -9,7 +9,7 @@ import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.gate.GatePartNumbers;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -49,7 +49,8 @@ public class SparePartInspector {
                 .flatMap(part -> ofGate(part)
                         .or(() -> partFactCollector.refusal(
                                 spare.brand(),
-                                new GateMovement(Act.RECEIVE, "", part.item().goods(), List.of(part)))));
+                                new GateMovement(
+                                        AuthorisedAct.RECEIVE, "", part.item().goods(), List.of(part)))));
     }
 
     /** A gate also receives what it sends back, so a receipt counts only for a part that no gate has seen. */

@@ -79,7 +79,8 @@ class UnitFactCollector {
                 rows.stream()
                         .filter(row -> !own.contains(row.ref())
                                 || row.run().state().status().isEmpty())
-                        .map(row -> new ScannedUnitFacts.Stretch(row.ref(), row.run().span(), new GateScanFacts.Unknown()))
+                        .map(row -> new ScannedUnitFacts.Stretch(
+                                row.ref(), row.run().span(), new GateScanFacts.Unknown()))
                         .toList());
     }
 

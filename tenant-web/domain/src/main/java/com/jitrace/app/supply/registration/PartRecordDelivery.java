@@ -11,8 +11,8 @@ import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.sync.outbox.PreSubmitDelivery;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -63,7 +63,7 @@ public class PartRecordDelivery implements PreSubmitDelivery {
 
     @Override
     public boolean concerns(Statement statement) {
-        return statement instanceof Ship;
+        return statement instanceof ShipStatement;
     }
 
     @Override
@@ -72,13 +72,13 @@ public class PartRecordDelivery implements PreSubmitDelivery {
             return;
         }
         for (Statement statement : statements) {
-            if (statement instanceof Ship ship) {
+            if (statement instanceof ShipStatement ship) {
                 deliver(from, tenant, ship);
             }
         }
     }
 
-    private void deliver(OrganisationId from, OrganisationId tenant, Ship ship) {
+    private void deliver(OrganisationId from, OrganisationId tenant, ShipStatement ship) {
         List<PartRecordWriter.Span> spans = databases.inTransaction(from, () -> spans(ship.goods()));
         List<String> commitments = databases.inTransaction(
                 from,
@@ -120,10 +120,10 @@ public class PartRecordDelivery implements PreSubmitDelivery {
         }
     }
 
-    private List<PartRecordWriter.Span> spans(Goods goods) {
-        ShippedContents contents = goods instanceof Goods.OfUnit unit
+    private List<PartRecordWriter.Span> spans(EventGoods goods) {
+        ShippedContents contents = goods instanceof EventGoods.OfUnit unit
                 ? ShippedContents.of(outboxRepository, unitRepository, List.of(unit.unit()))
-                : new ShippedContents(List.of(), ((Goods.Loose) goods).items());
+                : new ShippedContents(List.of(), ((EventGoods.Loose) goods).items());
         List<PartRecordWriter.Span> spans = new ArrayList<>();
         unitRepository
                 .directlyInAny(contents.units())

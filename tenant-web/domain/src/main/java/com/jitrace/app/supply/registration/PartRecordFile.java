@@ -5,8 +5,8 @@ import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.ImportField;
-import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.ImportTable;
+import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.MeasurementUnitsRow;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.text.BilingualText;
@@ -70,7 +70,8 @@ record PartRecordFile(ImportTable table) {
             return of(named);
         }
         int[] withCode = IntStream.range(0, table.header().size())
-                .filter(column -> KIND.isKey().test(ImportTable.cell(table.rows().getFirst(), column)))
+                .filter(column ->
+                        KIND.isKey().test(ImportTable.cell(table.rows().getFirst(), column)))
                 .toArray();
         return of(withCode.length == 1 ? renamed(named, Map.of(withCode[0], "code")) : named);
     }

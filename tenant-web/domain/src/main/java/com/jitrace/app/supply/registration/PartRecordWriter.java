@@ -5,13 +5,13 @@ import com.jitrace.app.goods.media.MediaFileFinder;
 import com.jitrace.app.goods.recording.PartCommissioner;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.supply.part.PartRecordOrigin;
 import com.jitrace.app.supply.part.PartMakerQueries;
 import com.jitrace.app.supply.part.PartRecord;
 import com.jitrace.app.supply.part.PartRecordEntry;
+import com.jitrace.app.supply.part.PartRecordOrigin;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.specification.Specification;
-import com.jitrace.chain.merkle.Opening;
+import com.jitrace.chain.merkle.SaltedOpening;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -94,7 +94,10 @@ class PartRecordWriter {
 
     /** Writes records of items that have none, at most {@link PartCommissioner#ENTRIES_MAX}; empty when the author never had an authorisation. */
     Optional<Written> write(
-            SignedInUser who, PartRegistrationContext assignment, List<PartRecord> records, Optional<PlaceInput> where) {
+            SignedInUser who,
+            PartRegistrationContext assignment,
+            List<PartRecord> records,
+            Optional<PlaceInput> where) {
         Specification demanded = assignment.specification().specification();
         Map<String, Optional<String>> drawers = new HashMap<>();
         List<Draft> drafts = records.stream()
@@ -139,7 +142,7 @@ class PartRecordWriter {
     }
 
     private byte[] salt() {
-        byte[] salt = new byte[Opening.SALT_BYTES];
+        byte[] salt = new byte[SaltedOpening.SALT_BYTES];
         random.nextBytes(salt);
         return salt;
     }

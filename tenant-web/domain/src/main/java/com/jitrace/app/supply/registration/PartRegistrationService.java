@@ -117,7 +117,10 @@ public class PartRegistrationService {
     }
 
     private Outcome write(
-            SignedInUser who, PartRegistrationContext assignment, PartRecordCheck.Result result, Optional<PlaceInput> where) {
+            SignedInUser who,
+            PartRegistrationContext assignment,
+            PartRecordCheck.Result result,
+            Optional<PlaceInput> where) {
         PartRecord record = result.record().orElseThrow();
         return databases.inTransaction(who.organisation(), () -> {
             partRecordWriter.alone();

@@ -9,7 +9,7 @@ import com.jitrace.app.supply.part.PartRecord;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.supply.specification.SpecificationCharacteristic;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.IndexRanges;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -82,7 +82,7 @@ public class StandInRegistrar {
                         new HashMap<>(data.measured().values());
                 values.keySet().retainAll(asked);
                 records.add(new PartRecord(
-                        ref + "/" + Ranges.of(first, last),
+                        ref + "/" + IndexRanges.of(first, last),
                         assignment.product(),
                         assignment.specification().hash(),
                         data.serial(),

@@ -9,7 +9,7 @@ import com.jitrace.app.supply.part.PartMakerQueries;
 import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.EntryCertifiedEvent;
-import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -68,6 +68,6 @@ class SupplierSheetListener implements DomainEventListener {
                         .map(one ->
                                 new PartCommissioner.Piece(one.ref(), one.first(), one.last(), one.commitment(), true))
                         .toList(),
-                Details.none());
+                EventDetails.none());
     }
 }

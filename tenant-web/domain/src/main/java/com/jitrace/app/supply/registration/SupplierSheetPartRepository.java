@@ -4,10 +4,10 @@ import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.chain.entry.Act;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.ShipStatement;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -60,9 +60,10 @@ class SupplierSheetPartRepository {
                 .map(some -> outbox.add(
                         who.organisation(),
                         brandParty,
-                        Act.SHIP.written(),
+                        AuthorisedAct.SHIP.written(),
                         who,
-                        List.of(new Ship(new Goods.Loose(some), brandParty, Optional.of(brandParty), Details.none()))))
+                        List.of(new ShipStatement(
+                                new EventGoods.Loose(some), brandParty, Optional.of(brandParty), EventDetails.none()))))
                 .toList();
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.registration;
 
-import com.jitrace.app.supply.part.PartRecordOrigin;
 import com.jitrace.app.supply.part.PartRecordEntry;
+import com.jitrace.app.supply.part.PartRecordOrigin;
 import java.util.List;
 
 /**

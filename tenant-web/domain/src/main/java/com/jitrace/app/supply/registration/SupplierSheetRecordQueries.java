@@ -11,7 +11,7 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.IndexRanges;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -76,7 +76,7 @@ class SupplierSheetRecordQueries {
                 .stream()
                 .filter(run -> run.state().status().equals(ItemState.RELEASED)
                         && run.state().addressee().equals(stored.authorParty()))
-                .map(run -> new BatchItems(stored.ref(), Ranges.of(run.first(), run.last())))
+                .map(run -> new BatchItems(stored.ref(), IndexRanges.of(run.first(), run.last())))
                 .toList();
     }
 }

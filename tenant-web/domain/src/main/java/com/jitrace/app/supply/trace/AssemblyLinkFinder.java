@@ -4,8 +4,8 @@ import com.jitrace.app.goods.lot.MaterialRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.BatchOwnerRepository;
-import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.InstalledPartRange;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.StockEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -49,8 +49,8 @@ public class AssemblyLinkFinder {
                 found.add(new TraceSearch.Near(TraceSearch.part(use), use.in(), use.out()));
             }
             for (StockEvent event : genealogy.countedInto(items.ref(), items.span(), foundMax)) {
-                InstalledPartRange.Deed in =
-                        new InstalledPartRange.Deed(event.leafIndex(), event.author(), event.blockTime(), event.region());
+                InstalledPartRange.Deed in = new InstalledPartRange.Deed(
+                        event.leafIndex(), event.author(), event.blockTime(), event.region());
                 found.add(new TraceSearch.Counted(
                         event.lot(), event.flow().qty(), materialRepository.ofLot(event.lot()), in));
             }

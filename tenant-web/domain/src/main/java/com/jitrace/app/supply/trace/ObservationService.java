@@ -2,8 +2,8 @@ package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.chain.entry.Entry;
-import com.jitrace.chain.entry.Observe;
+import com.jitrace.chain.entry.LogEntry;
+import com.jitrace.chain.entry.ObserveStatement;
 import com.jitrace.chain.gateway.ChainGateway;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -27,7 +27,8 @@ public class ObservationService {
      */
     public Optional<String> read(long leaf) {
         return chain.proof(leaf)
-                .map(proof -> Entry.parse(proof.leaf()).statement())
-                .flatMap(statement -> statement instanceof Observe seen ? Optional.of(seen.kind()) : Optional.empty());
+                .map(proof -> LogEntry.parse(proof.leaf()).statement())
+                .flatMap(statement ->
+                        statement instanceof ObserveStatement seen ? Optional.of(seen.kind()) : Optional.empty());
     }
 }

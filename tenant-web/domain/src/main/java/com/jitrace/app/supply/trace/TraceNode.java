@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.trace;
 
-import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.InstalledPartRange;
+import com.jitrace.app.sync.readmodel.ItemState;
 import java.util.Optional;
 
 /**
@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param in the entry that built one into the other; {@link InstalledPartRange.Deed#UNTOLD} for a start
  * @param out the entry that separated them again; leaf 0 while they are together
  */
-public record TraceNode(int id, int before, int depth, Content content, InstalledPartRange.Deed in, InstalledPartRange.Deed out) {
+public record TraceNode(
+        int id, int before, int depth, Content content, InstalledPartRange.Deed in, InstalledPartRange.Deed out) {
     public sealed interface Content permits Items, Pieces, Sealed {
         long count();
     }

@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.goods.lot.MaterialUnit;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.InstalledPartRange;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package com.jitrace.app.sync.chainstatus;
 
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.Standstill;
+import com.jitrace.chain.gateway.ChainStandstill;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -20,7 +20,7 @@ public class ChainAvailability {
      */
     static final long LOOK_MILLIS = 500;
 
-    private record Look(Optional<Standstill> found, long until) {}
+    private record Look(Optional<ChainStandstill> found, long until) {}
 
     private final ChainGateway chain;
     private final Clock clock;
@@ -34,11 +34,11 @@ public class ChainAvailability {
     }
 
     /** Why new decisions are refused at the moment; empty while they are accepted. */
-    public Optional<Standstill> standstill() {
+    public Optional<ChainStandstill> standstill() {
         // one thread asks the node, the others use the last answer
         if (clock.millis() >= last.until() && looking.compareAndSet(false, true)) {
             try {
-                Optional<Standstill> found = chain.standstill();
+                Optional<ChainStandstill> found = chain.standstill();
                 last = new Look(found, clock.millis() + LOOK_MILLIS);
             } finally {
                 looking.set(false);

@@ -1,6 +1,6 @@
 package com.jitrace.app.sync.chainstatus;
 
-import com.jitrace.chain.entry.Limits;
+import com.jitrace.chain.entry.ChainLimits;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,7 +8,7 @@ import java.util.Optional;
 /** The version of the rules that all nodes of the network know; the operators raise it after an upgrade (docs/spec/entries.md). */
 public record ChainRulesVersion(int version) {
     public static final ChainRulesVersion FIRST = new ChainRulesVersion(1);
-    public static final ChainRulesVersion NEWEST = new ChainRulesVersion(Limits.RULES_VERSION);
+    public static final ChainRulesVersion NEWEST = new ChainRulesVersion(ChainLimits.RULES_VERSION);
 
     /** Key of the text for what needs newer rules than the network has. */
     public static final String TOO_OLD = "rules.too-old";

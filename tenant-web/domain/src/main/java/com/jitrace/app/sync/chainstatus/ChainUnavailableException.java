@@ -1,6 +1,6 @@
 package com.jitrace.app.sync.chainstatus;
 
-import com.jitrace.chain.gateway.Standstill;
+import com.jitrace.chain.gateway.ChainStandstill;
 
 /** A new decision was refused because the network certifies no blocks. The transaction is rolled back; REST answers 503, a page shows a sentence. */
 public final class ChainUnavailableException extends RuntimeException {
@@ -9,14 +9,14 @@ public final class ChainUnavailableException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    private final transient Standstill why;
+    private final transient ChainStandstill why;
 
-    public ChainUnavailableException(Standstill why) {
+    public ChainUnavailableException(ChainStandstill why) {
         super(why.sentence());
         this.why = why;
     }
 
-    public Standstill why() {
+    public ChainStandstill why() {
         return why;
     }
 }

@@ -2,7 +2,7 @@ package com.jitrace.app.sync.chainstatus;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
-import com.jitrace.chain.checkpoint.Certificate;
+import com.jitrace.chain.checkpoint.CheckpointCertificate;
 import com.jitrace.chain.checkpoint.CheckpointText;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.NetworkState;
@@ -76,8 +76,9 @@ public class PublicChainFacts {
     private static List<BlockLine> newest(ChainGateway chain) {
         return chain.blocks(chain.head().height() - NEWEST_BLOCKS + 1, NEWEST_BLOCKS).reversed().stream()
                 .map(block -> {
-                    CheckpointText signed =
-                            Certificate.parse(block.certificate()).orElseThrow().checkpoint();
+                    CheckpointText signed = CheckpointCertificate.parse(block.certificate())
+                            .orElseThrow()
+                            .checkpoint();
                     return new BlockLine(
                             block.height(),
                             block.time(),

@@ -31,12 +31,12 @@ public class CommitmentFactory {
 
     /** The same for a caller that stores many openings at once. A step with own values is committed as a {@link CommittedStep}. */
     public CommitmentOpening commitTo(CanonicalJson value) {
-        byte[] salt = new byte[com.jitrace.chain.merkle.Opening.SALT_BYTES];
+        byte[] salt = new byte[com.jitrace.chain.merkle.SaltedOpening.SALT_BYTES];
         random.nextBytes(salt);
         String commitment = StepDocument.of(value)
                 .flatMap(step -> CommittedStep.of(salt, step))
                 .map(sealedStep -> Hash.over(sealedStep.list().canonical()))
-                .orElseGet(() -> new com.jitrace.chain.merkle.Opening(salt, value.canonical()).commitment())
+                .orElseGet(() -> new com.jitrace.chain.merkle.SaltedOpening(salt, value.canonical()).commitment())
                 .hex();
         return new CommitmentOpening(commitment, salt, value.toString(), clock.millis());
     }

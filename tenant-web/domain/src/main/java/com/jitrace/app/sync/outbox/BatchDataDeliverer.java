@@ -8,7 +8,7 @@ import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.outbox.SignedBatchReader.Parcel;
 import com.jitrace.app.sync.readmodel.ItemQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.signing.SignedBatch;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
@@ -117,7 +117,8 @@ class BatchDataDeliverer {
         return new ParkedBatches.Destination(
                 parcel.tenant(),
                 parcel.statements().stream()
-                        .flatMap(statement -> statement instanceof Ship ship ? Stream.of(ship.to()) : Stream.empty())
+                        .flatMap(statement ->
+                                statement instanceof ShipStatement ship ? Stream.of(ship.to()) : Stream.empty())
                         .collect(Collectors.toSet()));
     }
 

@@ -4,8 +4,8 @@ import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.Reason;
-import com.jitrace.chain.entry.Refusal;
+import com.jitrace.chain.entry.BatchRefusal;
+import com.jitrace.chain.entry.RefusalReason;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -60,18 +60,18 @@ class BatchOutcomeRecorder {
     }
 
     /** Refuses the decision that the chain names, and publishes that. Others in the batch are signed again, each alone, since more may be wrong; true if there are any. */
-    boolean refused(OrganisationId organisation, OutboxRepository.Head batch, Refusal refusal) {
+    boolean refused(OrganisationId organisation, OutboxRepository.Head batch, BatchRefusal refusal) {
         return databases.inTransaction(organisation, () -> {
             List<OutboxRepository.Decision> decisions = outboxRepository.of(batch.batchId());
             List<OutboxRepository.Decision> others = new ArrayList<>();
             int entry = refusal.entry();
             for (OutboxRepository.Decision decision : decisions) {
-                if (refusal.reason() == Reason.COUNTERSIGNATURE) {
+                if (refusal.reason() == RefusalReason.COUNTERSIGNATURE) {
                     outboxSigner.askForCountersignature(decision);
                 } else if (decisions.size() == 1
                         || (entry >= 0 && entry < decision.statements().size())) {
                     outboxRepository.refused(
-                            decision, new Refusal(refusal.reason(), entry, refusal.detail()), clock.millis());
+                            decision, new BatchRefusal(refusal.reason(), entry, refusal.detail()), clock.millis());
                     eventPublisher.publish(new SubmissionRefusedEvent(
                             decision.id(), decision.subject(), refusal.reason().name(), decision.createdBy()));
                 } else {

@@ -2,11 +2,11 @@ package com.jitrace.app.sync.outbox;
 
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.chain.entry.Reason;
-import com.jitrace.chain.entry.Refusal;
+import com.jitrace.chain.entry.BatchRefusal;
+import com.jitrace.chain.entry.RefusalReason;
+import com.jitrace.chain.gateway.BatchOutcome;
+import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.Outcome;
-import com.jitrace.chain.gateway.Submission;
 import com.jitrace.chain.signing.SignedBatch;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -95,10 +95,10 @@ class BatchSubmitter {
                 .forEach(batch -> batchOutcomeRecorder.expired(organisation, batch));
     }
 
-    private static boolean wasNotTaken(Outcome outcome) {
-        return outcome instanceof Outcome.Refused refused
+    private static boolean wasNotTaken(BatchOutcome outcome) {
+        return outcome instanceof BatchOutcome.Refused refused
                 ? !isForGood(refused.refusal())
-                : !(outcome instanceof Outcome.Final || outcome instanceof Outcome.Waiting);
+                : !(outcome instanceof BatchOutcome.Final || outcome instanceof BatchOutcome.Waiting);
     }
 
     private boolean isAnyShared(OrganisationId organisation, List<String> batchIds) {
@@ -109,13 +109,13 @@ class BatchSubmitter {
     private Step step(OrganisationId organisation, OutboxRepository.Head batch, SignedBatchReader parcels) {
         // read first: a batch that the chain does not have after a block of that time can never come
         boolean expired = chain.head().time() > batch.notAfter();
-        Outcome outcome = chain.outcome(batch.batchId());
-        if (outcome instanceof Outcome.Final certified) {
+        BatchOutcome outcome = chain.outcome(batch.batchId());
+        if (outcome instanceof BatchOutcome.Final certified) {
             batchOutcomeRecorder.finishIfOverlooked(organisation, batch, certified.height());
             return Step.SETTLED;
-        } else if (outcome instanceof Outcome.Refused refused && isForGood(refused.refusal())) {
+        } else if (outcome instanceof BatchOutcome.Refused refused && isForGood(refused.refusal())) {
             return refuse(organisation, batch, refused.refusal());
-        } else if (outcome instanceof Outcome.Waiting && batch.submitted()) {
+        } else if (outcome instanceof BatchOutcome.Waiting && batch.submitted()) {
             return Step.UNDECIDED;
         } else if (expired && wasNotTaken(outcome)) {
             return Step.EXPIRED;
@@ -128,21 +128,21 @@ class BatchSubmitter {
     }
 
     private Step submit(OrganisationId organisation, OutboxRepository.Head batch, SignedBatch bytes) {
-        Submission submission = chain.submit(bytes);
-        if (submission instanceof Submission.Refused refused && isForGood(refused.refusal())) {
+        BatchSubmissionResult submission = chain.submit(bytes);
+        if (submission instanceof BatchSubmissionResult.Refused refused && isForGood(refused.refusal())) {
             return refuse(organisation, batch, refused.refusal());
-        } else if (submission instanceof Submission.Accepted) {
+        } else if (submission instanceof BatchSubmissionResult.Accepted) {
             return Step.ACCEPTED;
         }
         return Step.BLOCKED;
     }
 
-    private Step refuse(OrganisationId organisation, OutboxRepository.Head batch, Refusal refusal) {
+    private Step refuse(OrganisationId organisation, OutboxRepository.Head batch, BatchRefusal refusal) {
         return batchOutcomeRecorder.refused(organisation, batch, refusal) ? Step.BLOCKED : Step.SETTLED;
     }
 
     /** A batch that only came too late, as after a long stop or a restore, is signed again. */
-    private static boolean isForGood(Refusal refusal) {
-        return refusal.reason() != Reason.EXPIRED;
+    private static boolean isForGood(BatchRefusal refusal) {
+        return refusal.reason() != RefusalReason.EXPIRED;
     }
 }

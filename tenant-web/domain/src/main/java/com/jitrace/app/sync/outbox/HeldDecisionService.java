@@ -5,8 +5,8 @@ import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.CertifiedOwnKey;
-import com.jitrace.chain.entry.Countersign;
-import com.jitrace.chain.entry.OwnKeyChange;
+import com.jitrace.chain.entry.CountersignStatement;
+import com.jitrace.chain.entry.OwnKeyChangeStatement;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -21,7 +21,7 @@ public class HeldDecisionService {
     /** The reason of a refusal that comes from the brand, not from the chain. */
     static final String DECLINED = "DECLINED";
 
-    static final List<String> KEY_CHANGES = List.of(OwnKeyChange.TYPE, OwnKeyChange.LOST_TYPE);
+    static final List<String> KEY_CHANGES = List.of(OwnKeyChangeStatement.TYPE, OwnKeyChangeStatement.LOST_TYPE);
 
     public record HeldDecision(
             long id, String partyId, String subject, List<Statement> statements, String createdBy, long createdAt) {}
@@ -63,23 +63,23 @@ public class HeldDecisionService {
 
     private static boolean lacksCountersignature(OutboxRepository.Decision decision) {
         return decision.statements().stream()
-                        .anyMatch(one ->
-                                Countersign.neededFrom(decision.partyId(), one).isPresent())
-                && !(decision.statements().getLast() instanceof Countersign);
+                        .anyMatch(one -> CountersignStatement.neededFrom(decision.partyId(), one)
+                                .isPresent())
+                && !(decision.statements().getLast() instanceof CountersignStatement);
     }
 
     /** Holds a locked decision, without the signatures that it had. */
     void hold(OutboxRepository.Decision decision) {
         long now = clock.millis();
         List<Statement> unsigned = decision.statements().stream()
-                .filter(one -> !(one instanceof Countersign))
+                .filter(one -> !(one instanceof CountersignStatement))
                 .toList();
         outboxRepository.hold(decision.id(), unsigned, now);
         eventPublisher.publish(new SubmissionHeldEvent(decision.id(), decision.subject(), now));
     }
 
     /** Sends a locked decision with its countersignature. */
-    public void resume(HeldDecision decision, Countersign signature) {
+    public void resume(HeldDecision decision, CountersignStatement signature) {
         List<Statement> signed = Stream.concat(decision.statements().stream(), Stream.of(signature))
                 .toList();
         outboxRepository.setStatements(decision.id(), signed);
@@ -107,7 +107,7 @@ public class HeldDecisionService {
     }
 
     /** Adds a change of the key in place of a held one; empty while another is on its way, which has the same number. */
-    public Optional<Long> addKeyChange(SignedInUser by, OwnKeyChange change) {
+    public Optional<Long> addKeyChange(SignedInUser by, OwnKeyChangeStatement change) {
         if (outboxRepository.hasOpenOfSubjects(KEY_CHANGES)) {
             return Optional.empty();
         }

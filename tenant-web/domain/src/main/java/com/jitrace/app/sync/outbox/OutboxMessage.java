@@ -2,8 +2,8 @@ package com.jitrace.app.sync.outbox;
 
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Sell;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.SellStatement;
 import com.jitrace.chain.entry.Statement;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -64,9 +64,10 @@ public class OutboxMessage {
         this.createdAt = now;
         this.changedAt = now;
         if (statements.stream()
-                .allMatch(statement -> statement instanceof Sell sale && sale.goods() instanceof Goods.Loose)) {
+                .allMatch(statement ->
+                        statement instanceof SellStatement sale && sale.goods() instanceof EventGoods.Loose)) {
             noteSale(statements.stream()
-                    .flatMap(sale -> ((Goods.Loose) ((Sell) sale).goods()).items().stream())
+                    .flatMap(sale -> ((EventGoods.Loose) ((SellStatement) sale).goods()).items().stream())
                     .toList());
         }
     }

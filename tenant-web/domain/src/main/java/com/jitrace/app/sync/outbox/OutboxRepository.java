@@ -4,9 +4,9 @@ import com.jitrace.app.organisation.background.WorkLease;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Pack;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Refusal;
+import com.jitrace.chain.entry.BatchRefusal;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.PackStatement;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.signing.SignedBatch;
 import jakarta.enterprise.context.Dependent;
@@ -112,7 +112,7 @@ public class OutboxRepository {
                                 "statements LIKE ?",
                                 Sql.containing('"' + ref + '"')))));
         List<Sql> indexed = new ArrayList<>(List.of(Sql.of("open_item = ?", NO_SINGLE_ITEM)));
-        List<Ranges.Range> ranges =
+        List<IndexRanges.Range> ranges =
                 items.stream().flatMap(some -> some.ranges().ranges().stream()).toList();
         if (ranges.size() <= SEARCHED_RANGES_MAX) {
             ranges.forEach(range -> indexed.add(Sql.of("open_item BETWEEN ? AND ?", range.first(), range.last())));
@@ -247,7 +247,7 @@ public class OutboxRepository {
     }
 
     /** @param refusal whose entry is counted from the decision's first statement */
-    void refused(Decision decision, Refusal refusal, long now) {
+    void refused(Decision decision, BatchRefusal refusal, long now) {
         String text = (refusal.entry() >= 0 ? "entry " + refusal.entry() + ": " : "") + refusal.detail();
         Sql.of(
                         "UPDATE outbox SET state = 'REFUSED', open_item = NULL, reason = ?, detail = ?, signed_batch = NULL, changed_at = ? WHERE id = ?",
@@ -330,13 +330,13 @@ public class OutboxRepository {
     }
 
     /** The packings that are not certified yet. */
-    public List<Pack> openPackings() {
+    public List<PackStatement> openPackings() {
         return Sql.of("SELECT statements FROM outbox WHERE state IN ('WAITING', 'SUBMITTED') AND subject = 'pack'")
                 .texts(session)
                 .stream()
                 .flatMap(text -> StatementCodec.read(text).stream())
-                .filter(Pack.class::isInstance)
-                .map(Pack.class::cast)
+                .filter(PackStatement.class::isInstance)
+                .map(PackStatement.class::cast)
                 .toList();
     }
 

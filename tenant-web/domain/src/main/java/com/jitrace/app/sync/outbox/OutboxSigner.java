@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.key.KeyRepository;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.key.PartyKey;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.chain.entry.Limits;
+import com.jitrace.chain.entry.ChainLimits;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.signing.BatchSigner;
@@ -28,10 +28,10 @@ class OutboxSigner {
     private static final long VALID_MILLIS = 300_000;
 
     /** Well below the chain's limits, so that no batch is refused for being shared. */
-    private static final int SHARED_ENTRIES_MAX = Limits.BATCH_ENTRIES_MAX / 2;
+    private static final int SHARED_ENTRIES_MAX = ChainLimits.BATCH_ENTRIES_MAX / 2;
 
-    private static final int SHARED_CHARACTERS_MAX = Limits.BATCH_BYTES_MAX / 8;
-    private static final int SHARED_TOUCHES_MAX = Limits.BLOCK_TOUCHES_MAX / 8;
+    private static final int SHARED_CHARACTERS_MAX = ChainLimits.BATCH_BYTES_MAX / 8;
+    private static final int SHARED_TOUCHES_MAX = ChainLimits.BLOCK_TOUCHES_MAX / 8;
 
     private final Keyring keyring;
     private final ChainGateway chain;

@@ -6,10 +6,10 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.CommitmentOpening;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.document.StepDocument;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Entry;
-import com.jitrace.chain.entry.Event;
-import com.jitrace.chain.entry.Place;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventPlace;
+import com.jitrace.chain.entry.GoodsEventStatement;
+import com.jitrace.chain.entry.LogEntry;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.signing.SignedBatch;
 import java.time.Clock;
@@ -106,7 +106,7 @@ final class SignedBatchReader {
 
     private Parcel parcel(String party, SignedBatch batch) {
         List<Statement> statements = batch.entries().stream()
-                .map(entry -> Entry.parse(entry).statement())
+                .map(entry -> LogEntry.parse(entry).statement())
                 .toList();
         OrganisationId tenant = new OrganisationId(
                 keyRepository.findPartyKey(party).orElseThrow().tenantId());
@@ -120,11 +120,12 @@ final class SignedBatchReader {
     /** The places, and the values for its packs. Other documents, such as the records of parts, have their own addressees. */
     private static List<CommitmentOpening> forTheBrand(
             CommitmentOpeningRepository commitmentOpeningRepository, List<Statement> statements) {
-        List<Details> details = statements.stream()
-                .flatMap(statement -> statement instanceof Event event ? Stream.of(event.details()) : Stream.empty())
+        List<EventDetails> details = statements.stream()
+                .flatMap(statement ->
+                        statement instanceof GoodsEventStatement event ? Stream.of(event.details()) : Stream.empty())
                 .toList();
         List<String> places = details.stream()
-                .flatMap(one -> one.place().flatMap(Place::open).stream())
+                .flatMap(one -> one.place().flatMap(EventPlace::open).stream())
                 .toList();
         List<String> documents =
                 details.stream().flatMap(one -> one.doc().stream()).toList();

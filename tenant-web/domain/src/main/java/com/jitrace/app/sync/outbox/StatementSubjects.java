@@ -2,22 +2,22 @@ package com.jitrace.app.sync.outbox;
 
 import com.jitrace.app.sync.readmodel.ItemQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
-import com.jitrace.chain.entry.Admit;
-import com.jitrace.chain.entry.Authorise;
+import com.jitrace.chain.entry.AdmitStatement;
+import com.jitrace.chain.entry.AssemblyStatement;
+import com.jitrace.chain.entry.AuthoriseStatement;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Building;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Issue;
+import com.jitrace.chain.entry.CountedPartsStatement;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.IssueCodesStatement;
 import com.jitrace.chain.entry.ItemName;
-import com.jitrace.chain.entry.Lift;
-import com.jitrace.chain.entry.Lot;
-import com.jitrace.chain.entry.Movement;
-import com.jitrace.chain.entry.Ownership;
-import com.jitrace.chain.entry.Packing;
-import com.jitrace.chain.entry.Product;
-import com.jitrace.chain.entry.Recall;
+import com.jitrace.chain.entry.LiftRecallStatement;
+import com.jitrace.chain.entry.LotStatement;
+import com.jitrace.chain.entry.MovementStatement;
+import com.jitrace.chain.entry.OwnershipStatement;
+import com.jitrace.chain.entry.PackingStatement;
+import com.jitrace.chain.entry.ProductStatement;
+import com.jitrace.chain.entry.RecallStatement;
 import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.entry.Stock;
 import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import java.util.Collections;
@@ -62,8 +62,8 @@ final class StatementSubjects {
             NAME.matcher(new String(statement.body().canonical(), StandardCharsets.UTF_8))
                     .results()
                     .forEach(name -> footprint.named.add(name.group(1)));
-            footprint.recalls |= statement instanceof Recall;
-            footprint.lifts |= statement instanceof Lift;
+            footprint.recalls |= statement instanceof RecallStatement;
+            footprint.lifts |= statement instanceof LiftRecallStatement;
         }
         footprint.addEnclosingUnits();
         return footprint;
@@ -72,39 +72,39 @@ final class StatementSubjects {
     /** A recall has no goods here, so that it passes a shipment of the recalled ones. */
     private void addGoodsOf(Statement statement) {
         switch (statement) {
-            case Movement movement -> add(movement.goods());
-            case Packing packing -> {
+            case MovementStatement movement -> add(movement.goods());
+            case PackingStatement packing -> {
                 unitsAndStocks.add(packing.unit());
                 unitsAndStocks.addAll(packing.contents().units());
                 packing.contents().items().forEach(this::add);
             }
-            case Building building -> {
+            case AssemblyStatement building -> {
                 add(building.item());
                 building.parts().items().forEach(this::add);
                 building.parts().stock().forEach(quantity -> unitsAndStocks.add(quantity.lot()));
             }
-            case Stock stock -> unitsAndStocks.add(stock.lot());
-            case Ownership ownership -> add(ownership.item());
+            case CountedPartsStatement stock -> unitsAndStocks.add(stock.lot());
+            case OwnershipStatement ownership -> add(ownership.item());
             default -> {}
         }
     }
 
     private static Optional<String> definedBy(Statement statement) {
         return switch (statement) {
-            case Product product -> Optional.of(product.product());
-            case Lot lot -> Optional.of(lot.lot());
-            case Issue issue -> Optional.of(issue.batch());
-            case Admit admission -> Optional.of(admission.party());
-            case Authorise authorisation -> Optional.of(authorisation.auth());
-            case Packing packing -> Optional.of(packing.unit());
+            case ProductStatement product -> Optional.of(product.product());
+            case LotStatement lot -> Optional.of(lot.lot());
+            case IssueCodesStatement issue -> Optional.of(issue.batch());
+            case AdmitStatement admission -> Optional.of(admission.party());
+            case AuthoriseStatement authorisation -> Optional.of(authorisation.auth());
+            case PackingStatement packing -> Optional.of(packing.unit());
             default -> Optional.empty();
         };
     }
 
-    private void add(Goods goods) {
+    private void add(EventGoods goods) {
         switch (goods) {
-            case Goods.Loose loose -> loose.items().forEach(this::add);
-            case Goods.OfUnit unit -> unitsAndStocks.add(unit.unit());
+            case EventGoods.Loose loose -> loose.items().forEach(this::add);
+            case EventGoods.OfUnit unit -> unitsAndStocks.add(unit.unit());
         }
     }
 

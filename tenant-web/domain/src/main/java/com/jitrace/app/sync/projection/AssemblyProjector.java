@@ -1,14 +1,14 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
-import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.StockEvent;
-import com.jitrace.chain.entry.Assemble;
+import com.jitrace.chain.entry.AssembleStatement;
+import com.jitrace.chain.entry.AssemblyStatement;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Building;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -40,14 +40,14 @@ final class AssemblyProjector {
         this.genealogy = partQueries;
     }
 
-    void write(Building building) {
+    void write(AssemblyStatement building) {
         StatementProjector.Step step = StatementProjector.Step.of(building.type(), building.details());
         String author = journal.line().author();
         String ref = building.item().batch();
         int index = building.item().index();
         boolean told = sees(ref, readModelQueries.state(ref, index));
         journal.items(step, "", ref, List.of(new ItemStateRun.Span(index, index)), UnaryOperator.identity());
-        boolean in = building instanceof Assemble;
+        boolean in = building instanceof AssembleStatement;
         UnaryOperator<ItemState> after = state -> in
                 ? state.withStatus(ItemState.CONSUMED)
                         .withCustody(new ItemState.Custody("", "", state.place()))
@@ -56,8 +56,8 @@ final class AssemblyProjector {
                         .withCustody(new ItemState.Custody(author, "", state.place()))
                         .withPlace(step.region())
                         .withUnit("");
-        InstalledPartRange.Deed deed =
-                new InstalledPartRange.Deed(journal.line().leaf(), author, journal.line().time(), step.region());
+        InstalledPartRange.Deed deed = new InstalledPartRange.Deed(
+                journal.line().leaf(), author, journal.line().time(), step.region());
         for (BatchItems items : building.parts().items()) {
             List<ItemStateRun.Span> spans = ItemStateRun.Span.of(items);
             for (ItemStateRun.Span all : spans) {
@@ -73,7 +73,7 @@ final class AssemblyProjector {
         }
         StockProjector stock = new StockProjector(projectionRepository, genealogy, slice, journal);
         String name = building.item().toString();
-        for (Building.Quantity some : building.parts().stock()) {
+        for (AssemblyStatement.Quantity some : building.parts().stock()) {
             StockEvent.Flow flow =
                     in ? new StockEvent.Flow(author, name, some.qty()) : new StockEvent.Flow(name, author, some.qty());
             stock.write(some.lot(), step, flow, told);
@@ -101,7 +101,8 @@ final class AssemblyProjector {
         return left;
     }
 
-    private void takeOut(String ref, ItemStateRun.Span parts, Building building, InstalledPartRange.Deed deed) {
+    private void takeOut(
+            String ref, ItemStateRun.Span parts, AssemblyStatement building, InstalledPartRange.Deed deed) {
         String parentRef = building.item().batch();
         int parentIndex = building.item().index();
         List<ItemStateRun.Span> untold = List.of(parts);
@@ -111,6 +112,7 @@ final class AssemblyProjector {
                     untold.stream().flatMap(span -> span.without(gone).stream()).toList();
             use.takeOut(gone, deed).forEach(projectionRepository::insert);
         }
-        untold.forEach(span -> projectionRepository.insert(InstalledPartRange.out(ref, span, parentRef, parentIndex, deed)));
+        untold.forEach(
+                span -> projectionRepository.insert(InstalledPartRange.out(ref, span, parentRef, parentIndex, deed)));
     }
 }

@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.app.sync.routing.EntryPosition;
-import com.jitrace.chain.entry.Issue;
+import com.jitrace.chain.entry.IssueCodesStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -49,7 +49,7 @@ public class BatchOwnerRepository {
     /** Stores the owners of the batches that a block issues, in a transaction on the control database. */
     void apply(BlockEntrySlice block) {
         for (EntryPosition line : block.entries()) {
-            if (line.statement() instanceof Issue issue) {
+            if (line.statement() instanceof IssueCodesStatement issue) {
                 Party brand = session.find(Party.class, issue.brand());
                 if (brand != null) {
                     session.persist(new BatchReference(issue.batch(), brand.organisation(), block.height()));

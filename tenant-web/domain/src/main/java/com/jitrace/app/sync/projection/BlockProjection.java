@@ -7,7 +7,7 @@ import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.routing.BlockAudienceRepository;
 import com.jitrace.app.sync.routing.BlockEntrySlice;
-import com.jitrace.chain.entry.Event;
+import com.jitrace.chain.entry.GoodsEventStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -55,7 +55,7 @@ class BlockProjection {
         // a brand may have thousands of partners, and events about goods do not ask for them
         boolean onlyGoods = blocks.stream()
                 .flatMap(block -> block.entries().stream())
-                .allMatch(line -> line.statement() instanceof Event);
+                .allMatch(line -> line.statement() instanceof GoodsEventStatement);
         ChainVisibility slice = new ChainVisibility(
                 parties.own(), parties.brands(), onlyGoods ? Set.of() : partnershipRepository.ids());
         for (BlockEntrySlice block : blocks) {

@@ -16,39 +16,39 @@ import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.app.sync.routing.EntryPosition;
 import com.jitrace.app.sync.routing.PackingList;
-import com.jitrace.chain.entry.Act;
-import com.jitrace.chain.entry.Admit;
-import com.jitrace.chain.entry.Authorise;
-import com.jitrace.chain.entry.Building;
-import com.jitrace.chain.entry.Correct;
-import com.jitrace.chain.entry.Countersign;
-import com.jitrace.chain.entry.Declaration;
-import com.jitrace.chain.entry.Evidence;
-import com.jitrace.chain.entry.Governed;
-import com.jitrace.chain.entry.Issue;
-import com.jitrace.chain.entry.KeyRevocation;
-import com.jitrace.chain.entry.KeyVeto;
-import com.jitrace.chain.entry.Licence;
-import com.jitrace.chain.entry.Lift;
-import com.jitrace.chain.entry.Lot;
-import com.jitrace.chain.entry.Movement;
-import com.jitrace.chain.entry.NewKey;
-import com.jitrace.chain.entry.Note;
-import com.jitrace.chain.entry.OperatorsChange;
-import com.jitrace.chain.entry.OwnKeyChange;
-import com.jitrace.chain.entry.Ownership;
-import com.jitrace.chain.entry.Pack;
-import com.jitrace.chain.entry.Packing;
-import com.jitrace.chain.entry.Party;
-import com.jitrace.chain.entry.PartyChange;
-import com.jitrace.chain.entry.Product;
-import com.jitrace.chain.entry.Recall;
-import com.jitrace.chain.entry.Recalling;
-import com.jitrace.chain.entry.Revoke;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.AdmitStatement;
+import com.jitrace.chain.entry.AssemblyStatement;
+import com.jitrace.chain.entry.AuthoriseStatement;
+import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.CorrectStatement;
+import com.jitrace.chain.entry.CountedPartsStatement;
+import com.jitrace.chain.entry.CountersignStatement;
+import com.jitrace.chain.entry.DeclarationStatement;
+import com.jitrace.chain.entry.EquivocationStatement;
+import com.jitrace.chain.entry.GovernanceStatement;
+import com.jitrace.chain.entry.IssueCodesStatement;
+import com.jitrace.chain.entry.KeyRevocationStatement;
+import com.jitrace.chain.entry.KeyVetoStatement;
+import com.jitrace.chain.entry.LicenceStatement;
+import com.jitrace.chain.entry.LiftRecallStatement;
+import com.jitrace.chain.entry.LotStatement;
+import com.jitrace.chain.entry.MovementStatement;
+import com.jitrace.chain.entry.NewKeyStatement;
+import com.jitrace.chain.entry.NewPartyStatement;
+import com.jitrace.chain.entry.NoteStatement;
+import com.jitrace.chain.entry.OperatorsChangeStatement;
+import com.jitrace.chain.entry.OwnKeyChangeStatement;
+import com.jitrace.chain.entry.OwnershipStatement;
+import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackingStatement;
+import com.jitrace.chain.entry.PartyChangeStatement;
+import com.jitrace.chain.entry.ProductStatement;
+import com.jitrace.chain.entry.RecallOrLiftStatement;
+import com.jitrace.chain.entry.RecallStatement;
+import com.jitrace.chain.entry.RevokeStatement;
+import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.entry.Stock;
-import com.jitrace.chain.entry.ValidatorChange;
+import com.jitrace.chain.entry.ValidatorChangeStatement;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -108,9 +108,9 @@ final class BlockProjector {
         if (rows.hasCopiedRecall()
                 || block.entries().stream()
                         .map(EntryPosition::statement)
-                        .anyMatch(one -> (one instanceof Declaration && !(one instanceof Note))
-                                || one instanceof Licence
-                                || one instanceof Recalling)) {
+                        .anyMatch(one -> (one instanceof DeclarationStatement && !(one instanceof NoteStatement))
+                                || one instanceof LicenceStatement
+                                || one instanceof RecallOrLiftStatement)) {
             cursor.rightsChanged();
         }
         return events;
@@ -120,16 +120,16 @@ final class BlockProjector {
     private int writeFrom(int first, List<EntryCertifiedEvent> events) {
         EntryPosition line = block.entries().get(first);
         // a list of dealers has thousands of these, and they only add a row
-        boolean adds = line.statement() instanceof Admit
-                || line.statement() instanceof Authorise
-                || line.statement() instanceof Note;
-        boolean queries = !adds && (line.looseItems().isEmpty() || line.statement() instanceof Correct);
+        boolean adds = line.statement() instanceof AdmitStatement
+                || line.statement() instanceof AuthoriseStatement
+                || line.statement() instanceof NoteStatement;
+        boolean queries = !adds && (line.looseItems().isEmpty() || line.statement() instanceof CorrectStatement);
         List<String> cases = block.entries().subList(first, block.entries().size()).stream()
                 .limit(CASES_TOGETHER_MAX)
                 .map(EntryPosition::statement)
-                .takeWhile(one ->
-                        one instanceof Pack pack && pack.contents().units().isEmpty())
-                .map(one -> ((Pack) one).unit())
+                .takeWhile(one -> one instanceof PackStatement pack
+                        && pack.contents().units().isEmpty())
+                .map(one -> ((PackStatement) one).unit())
                 .toList();
         if (queries) {
             rows.flush();
@@ -145,7 +145,7 @@ final class BlockProjector {
 
     private Optional<EntryCertifiedEvent> write(EntryPosition line) {
         PackingList list = block.packingLists().get(line.leaf());
-        if (list != null && line.statement() instanceof Ship ship) {
+        if (list != null && line.statement() instanceof ShipStatement ship) {
             new PackingListProjector(rows)
                     .write(projectionRepository, list, ship.from().orElse(line.author()));
         }
@@ -156,74 +156,75 @@ final class BlockProjector {
 
     private void write(Statement statement, StatementProjector journal) {
         switch (statement) {
-            case Governed governed -> writeGoverned(governed, journal);
-            case Declaration declaration -> writeDeclaration(declaration, journal);
-            case Movement movement ->
+            case GovernanceStatement governed -> writeGoverned(governed, journal);
+            case DeclarationStatement declaration -> writeDeclaration(declaration, journal);
+            case MovementStatement movement ->
                 new MovementProjector(journal, new CorrectionProjector(readModelQueries, journal)).write(movement);
-            case Packing packing -> new PackingProjector(projectionRepository, journal, rows).write(packing);
-            case Building building ->
+            case PackingStatement packing -> new PackingProjector(projectionRepository, journal, rows).write(packing);
+            case AssemblyStatement building ->
                 new AssemblyProjector(projectionRepository, partQueries, readModelQueries, slice, journal)
                         .write(building);
-            case Stock stock -> new StockProjector(projectionRepository, partQueries, slice, journal).write(stock);
-            case Ownership ownership -> new OwnershipProjector(journal).write(ownership);
-            case Recalling recalling -> writeRecalling(recalling, journal);
-            case Evidence evidence -> readFromTheChainOnly();
+            case CountedPartsStatement stock ->
+                new StockProjector(projectionRepository, partQueries, slice, journal).write(stock);
+            case OwnershipStatement ownership -> new OwnershipProjector(journal).write(ownership);
+            case RecallOrLiftStatement recalling -> writeRecalling(recalling, journal);
+            case EquivocationStatement evidence -> readFromTheChainOnly();
         }
     }
 
-    private void writeGoverned(Governed governed, StatementProjector journal) {
+    private void writeGoverned(GovernanceStatement governed, StatementProjector journal) {
         String author = journal.line().author();
         switch (governed) {
-            case Party party -> {
+            case NewPartyStatement party -> {
                 journal.seen().about(party.party());
                 if (readModelQueries.party(party.party()).isEmpty()) {
                     writeParty(party.party(), party.kind(), party.name(), author);
                 }
             }
-            case Licence licence -> {
+            case LicenceStatement licence -> {
                 journal.seen().about(licence.licence());
                 journal.seen().addressedTo(licence.brand());
                 writeLicence(licence, author);
             }
-            case PartyChange change -> readFromTheChainOnly();
-            case NewKey key -> readFromTheChainOnly();
-            case KeyRevocation revocation -> readFromTheChainOnly();
-            case OperatorsChange change -> readFromTheChainOnly();
-            case ValidatorChange change -> readFromTheChainOnly();
+            case PartyChangeStatement change -> readFromTheChainOnly();
+            case NewKeyStatement key -> readFromTheChainOnly();
+            case KeyRevocationStatement revocation -> readFromTheChainOnly();
+            case OperatorsChangeStatement change -> readFromTheChainOnly();
+            case ValidatorChangeStatement change -> readFromTheChainOnly();
         }
     }
 
-    private void writeDeclaration(Declaration declaration, StatementProjector journal) {
+    private void writeDeclaration(DeclarationStatement declaration, StatementProjector journal) {
         EntryPosition line = journal.line();
         VisibleEntryCollector seen = journal.seen();
         switch (declaration) {
-            case Product product -> {
+            case ProductStatement product -> {
                 seen.about(product.product());
                 writeProduct(product, line.author(), line.leaf());
             }
-            case Lot lot -> {
+            case LotStatement lot -> {
                 seen.about(lot.lot());
                 writeLot(lot, line);
             }
-            case Authorise authorise -> {
+            case AuthoriseStatement authorise -> {
                 seen.about(authorise.auth());
                 seen.addressedTo(authorise.to());
                 writeAuthorisation(authorise, line.author());
             }
-            case Revoke revoke -> writeRevocation(revoke, seen);
-            case Issue issue -> {
+            case RevokeStatement revoke -> writeRevocation(revoke, seen);
+            case IssueCodesStatement issue -> {
                 seen.about(issue.batch());
                 seen.addressedTo(issue.brand());
                 writeIssue(issue, line.leaf());
             }
-            case Admit admit -> {
+            case AdmitStatement admit -> {
                 seen.about(admit.party());
                 writeParty(admit.party(), "partner", Optional.empty(), line.author());
             }
-            case Note note -> readFromTheChainOnly();
-            case KeyVeto veto -> readFromTheChainOnly();
-            case Countersign countersign -> readFromTheChainOnly();
-            case OwnKeyChange change -> {
+            case NoteStatement note -> readFromTheChainOnly();
+            case KeyVetoStatement veto -> readFromTheChainOnly();
+            case CountersignStatement countersign -> readFromTheChainOnly();
+            case OwnKeyChangeStatement change -> {
                 seen.about(change.brand());
                 if (slice.own().contains(change.brand())) {
                     seen.concerned();
@@ -237,7 +238,7 @@ final class BlockProjector {
         // keys, operators, validators, notes and evidence have no table in the read model
     }
 
-    private void writeRevocation(Revoke revoke, VisibleEntryCollector seen) {
+    private void writeRevocation(RevokeStatement revoke, VisibleEntryCollector seen) {
         CertifiedAuthorisation known =
                 projectionRepository.findAuthorisation(revoke.auth()).orElse(null);
         if (known != null) {
@@ -258,18 +259,18 @@ final class BlockProjector {
         }
     }
 
-    private void writeRecalling(Recalling recalling, StatementProjector journal) {
+    private void writeRecalling(RecallOrLiftStatement recalling, StatementProjector journal) {
         if (slice.brands().contains(journal.line().author())) {
             journal.seen().concerned();
             RecallProjector recalls = new RecallProjector(projectionRepository, readModelQueries, journal);
             switch (recalling) {
-                case Recall recall -> recalls.write(recall);
-                case Lift lift -> recalls.write(lift);
+                case RecallStatement recall -> recalls.write(recall);
+                case LiftRecallStatement lift -> recalls.write(lift);
             }
         }
     }
 
-    private void writeLot(Lot lot, EntryPosition line) {
+    private void writeLot(LotStatement lot, EntryPosition line) {
         if (slice.own().contains(line.author())) {
             projectionRepository.insert(
                     new CertifiedLot(lot.lot(), lot.product(), lot.lotCommit().orElse(""), line.leaf()));
@@ -283,7 +284,7 @@ final class BlockProjector {
         }
     }
 
-    private void writeLicence(Licence licence, String author) {
+    private void writeLicence(LicenceStatement licence, String author) {
         if (!slice.own().contains(licence.brand()) && !slice.own().contains(author)) {
             return;
         }
@@ -297,7 +298,7 @@ final class BlockProjector {
         }
     }
 
-    private void writeProduct(Product product, String author, long leaf) {
+    private void writeProduct(ProductStatement product, String author, long leaf) {
         if (!slice.own().contains(author)) {
             return;
         }
@@ -310,14 +311,14 @@ final class BlockProjector {
         }
     }
 
-    private void writeAuthorisation(Authorise given, String author) {
+    private void writeAuthorisation(AuthoriseStatement given, String author) {
         boolean passedOn = slice.partners().contains(author) && slice.partners().contains(given.to());
         if (slice.own().contains(author) || slice.own().contains(given.to()) || passedOn) {
             projectionRepository.insert(new CertifiedAuthorisation(
                             given.auth(),
                             author,
                             given.to(),
-                            given.acts().stream().map(Act::written).toList(),
+                            given.acts().stream().map(AuthorisedAct::written).toList(),
                             given.products(),
                             given.regions(),
                             given.from(),
@@ -326,7 +327,7 @@ final class BlockProjector {
         }
     }
 
-    private void writeIssue(Issue issue, long leaf) {
+    private void writeIssue(IssueCodesStatement issue, long leaf) {
         CertifiedLicence licence =
                 projectionRepository.findLicence(issue.licence()).orElse(null);
         if (licence != null) {

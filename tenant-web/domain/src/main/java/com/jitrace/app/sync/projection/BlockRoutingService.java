@@ -7,7 +7,7 @@ import com.jitrace.app.sync.routing.BlockAudienceRepository;
 import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.app.sync.routing.BlockRouter;
 import com.jitrace.app.sync.routing.ParsedBlockCache;
-import com.jitrace.chain.gateway.Head;
+import com.jitrace.chain.gateway.ChainHead;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashSet;
@@ -59,7 +59,7 @@ class BlockRoutingService {
     void route(Consumer<OrganisationId> wake) {
         routing.lock();
         try {
-            Head head = parsedBlockCache.head();
+            ChainHead head = parsedBlockCache.head();
             while (announced.orElse(-1) < head.height()) {
                 Routed routed = databases.bookkeeping(() -> routeSome(head.height()));
                 announced = OptionalLong.of(routed.height());

@@ -6,7 +6,7 @@ import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitEvent;
-import com.jitrace.chain.entry.Correct;
+import com.jitrace.chain.entry.CorrectStatement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ final class CorrectionProjector {
         this.journal = journal;
     }
 
-    void items(Correct correct, StatementProjector.Step step, String ref, ItemStateRun.Span span) {
+    void items(CorrectStatement correct, StatementProjector.Step step, String ref, ItemStateRun.Span span) {
         List<ItemEvent> corrected = readModelQueries.stepsOf(correct.entry().toString()).stream()
                 .filter(event -> event.viaUnit().isEmpty() && event.ref().equals(ref))
                 .toList();
@@ -40,7 +40,7 @@ final class CorrectionProjector {
         rest.forEach(remarked -> journal.items(step, "", ref, List.of(remarked), state -> state));
     }
 
-    void unit(Correct correct, StatementProjector.Step step, PackedUnit unit) {
+    void unit(CorrectStatement correct, StatementProjector.Step step, PackedUnit unit) {
         Optional<UnitEvent> corrected = journal.units().journey(unit.id()).stream()
                 .filter(event -> event.entry().equals(correct.entry().toString()))
                 .filter(event -> unit.lastLeaf() == event.leafIndex())

@@ -4,20 +4,20 @@ import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
-import com.jitrace.chain.entry.AssignLot;
+import com.jitrace.chain.entry.AssignLotStatement;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Cancel;
-import com.jitrace.chain.entry.Commission;
-import com.jitrace.chain.entry.Correct;
-import com.jitrace.chain.entry.Destroy;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Movement;
-import com.jitrace.chain.entry.Observe;
-import com.jitrace.chain.entry.Receive;
-import com.jitrace.chain.entry.Release;
-import com.jitrace.chain.entry.Return;
-import com.jitrace.chain.entry.Sell;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.CancelStatement;
+import com.jitrace.chain.entry.CommissionStatement;
+import com.jitrace.chain.entry.CorrectStatement;
+import com.jitrace.chain.entry.DestroyStatement;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.MovementStatement;
+import com.jitrace.chain.entry.ObserveStatement;
+import com.jitrace.chain.entry.ReceiveStatement;
+import com.jitrace.chain.entry.ReleaseStatement;
+import com.jitrace.chain.entry.ReturnStatement;
+import com.jitrace.chain.entry.SellStatement;
+import com.jitrace.chain.entry.ShipStatement;
 import java.util.List;
 
 /** Writes movements of items that are named one by one, or of a unit with its contents. */
@@ -30,16 +30,16 @@ final class MovementProjector {
         this.corrections = corrections;
     }
 
-    void write(Movement movement) {
-        String to = movement instanceof Ship ship ? ship.to() : "";
+    void write(MovementStatement movement) {
+        String to = movement instanceof ShipStatement ship ? ship.to() : "";
         journal.seen().addressedTo(to);
-        String from = movement instanceof Ship ship ? ship.from().orElse("") : "";
+        String from = movement instanceof ShipStatement ship ? ship.from().orElse("") : "";
         StatementProjector.Step step =
                 new StatementProjector.Step(movement.type(), from, to, "", "", movement.details());
-        if (movement.goods() instanceof Goods.OfUnit goods) {
+        if (movement.goods() instanceof EventGoods.OfUnit goods) {
             // a party that had the items before they were packed may hear of the entry without knowing the unit
             journal.units().find(goods.unit()).ifPresent(unit -> {
-                if (movement instanceof Correct correct) {
+                if (movement instanceof CorrectStatement correct) {
                     corrections.unit(correct, step, unit);
                 } else {
                     move(movement, step, unit);
@@ -47,9 +47,9 @@ final class MovementProjector {
             });
             return;
         }
-        for (BatchItems items : ((Goods.Loose) movement.goods()).items()) {
+        for (BatchItems items : ((EventGoods.Loose) movement.goods()).items()) {
             List<ItemStateRun.Span> spans = ItemStateRun.Span.of(items);
-            if (movement instanceof Correct correct) {
+            if (movement instanceof CorrectStatement correct) {
                 spans.forEach(span -> corrections.items(correct, step, items.batch(), span));
             } else {
                 journal.items(step, "", items.batch(), spans, state -> after(movement, step, state));
@@ -57,13 +57,13 @@ final class MovementProjector {
         }
     }
 
-    private void move(Movement movement, StatementProjector.Step step, PackedUnit unit) {
+    private void move(MovementStatement movement, StatementProjector.Step step, PackedUnit unit) {
         journal.unit(step, unit);
         String author = journal.line().author();
-        if (movement instanceof Ship ship) {
+        if (movement instanceof ShipStatement ship) {
             unit.heldAs(new ItemState.Custody(
                     unit.custody().custodian(), ship.to(), unit.custody().place()));
-        } else if (movement instanceof Receive) {
+        } else if (movement instanceof ReceiveStatement) {
             unit.heldAs(new ItemState.Custody(author, "", step.region()));
         }
         for (ItemRun row : journal.contents(unit.id())) {
@@ -77,14 +77,14 @@ final class MovementProjector {
     }
 
     /** The state after a movement. The validators have checked it already. A movement that names a packed item takes it out of its unit. */
-    private ItemState after(Movement movement, StatementProjector.Step step, ItemState state) {
+    private ItemState after(MovementStatement movement, StatementProjector.Step step, ItemState state) {
         String author = journal.line().author();
         return switch (movement) {
-            case Release release ->
+            case ReleaseStatement release ->
                 released(state, author, step).withLot(release.lot().orElse(""));
-            case Commission commission ->
+            case CommissionStatement commission ->
                 released(state, author, step).withLot(commission.lot().orElse(""));
-            case Ship ship ->
+            case ShipStatement ship ->
                 state.withStatus(ItemState.RELEASED)
                         .withCustodian(
                                 takesBackFromUs(ship, state)
@@ -92,21 +92,22 @@ final class MovementProjector {
                                         : ship.from().orElse(author))
                         .withAddressee(ship.to())
                         .withUnit("");
-            case Receive receive -> released(state, author, step).withAddressee("");
-            case Sell sell -> state.withCustodian(author).soldIn(step.region());
-            case Return back -> released(state, author, step).withRegion("").withAddressee("");
-            case Cancel cancel ->
+            case ReceiveStatement receive -> released(state, author, step).withAddressee("");
+            case SellStatement sell -> state.withCustodian(author).soldIn(step.region());
+            case ReturnStatement back ->
+                released(state, author, step).withRegion("").withAddressee("");
+            case CancelStatement cancel ->
                 state.withStatus(ItemState.CANCELLED).withAddressee("").withUnit("");
-            case Destroy destroy ->
+            case DestroyStatement destroy ->
                 state.withStatus(ItemState.DESTROYED).withAddressee("").withUnit("");
-            case Observe observe -> state;
-            case AssignLot assignment -> state.withLot(assignment.lot());
-            case Correct correct -> throw new IllegalStateException("a correction restores an earlier state");
+            case ObserveStatement observe -> state;
+            case AssignLotStatement assignment -> state.withLot(assignment.lot());
+            case CorrectStatement correct -> throw new IllegalStateException("a correction restores an earlier state");
         };
     }
 
     /** The addressee from which a brand takes goods back stays their holder in its own read model, so that it sees the brand's receipt. */
-    private boolean takesBackFromUs(Ship ship, ItemState state) {
+    private boolean takesBackFromUs(ShipStatement ship, ItemState state) {
         return ship.from().filter(ship.to()::equals).isPresent()
                 && journal.isOwn(state.addressee())
                 && !journal.isOwn(ship.to());

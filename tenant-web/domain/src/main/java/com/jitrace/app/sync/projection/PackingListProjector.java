@@ -3,7 +3,7 @@ package com.jitrace.app.sync.projection;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.routing.PackingList;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.IndexRanges;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,7 +17,7 @@ record PackingListProjector(BlockChanges rows) {
                 .preload(list.items().stream()
                         .map(some -> new BatchItems(
                                 some.ref(),
-                                Ranges.of(some.span().first(), some.span().last())))
+                                IndexRanges.of(some.span().first(), some.span().last())))
                         .toList());
         list.items().forEach(some -> rows.runs().change(some.ref(), some.span(), state -> state.withUnit(some.unit())));
         Map<String, Long> lastLeaves = list.steps().stream()

@@ -5,8 +5,8 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Pack;
-import com.jitrace.chain.entry.Packing;
+import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackingStatement;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,7 +25,7 @@ final class PackingProjector {
         this.rows = rows;
     }
 
-    void write(Packing packing) {
+    void write(PackingStatement packing) {
         StatementProjector.Step step =
                 new StatementProjector.Step(packing.type(), "", packing.unit(), packing.details());
         PackedUnit unit = rows.unitToPack(packing.unit())
@@ -33,7 +33,7 @@ final class PackingProjector {
         journal.unit(step, unit);
         projectionRepository.insertUnit(unit);
         ItemState.Custody held = journal.units().around(unit.id()).getLast().custody();
-        boolean in = packing instanceof Pack;
+        boolean in = packing instanceof PackStatement;
         UnaryOperator<ItemState> after = state -> state.withStatus(ItemState.RELEASED)
                 .withCustody(new ItemState.Custody(held.custodian(), held.addressee(), state.place()))
                 .withUnit(in ? unit.id() : "");
@@ -45,8 +45,8 @@ final class PackingProjector {
         }
     }
 
-    private void writeUnits(Packing packing, StatementProjector.Step step, ItemState.Custody held) {
-        boolean in = packing instanceof Pack;
+    private void writeUnits(PackingStatement packing, StatementProjector.Step step, ItemState.Custody held) {
+        boolean in = packing instanceof PackStatement;
         List<String> ids = packing.contents().units();
         Map<String, List<ItemRun>> contents = journal.units().contentsOfEach(ids);
         Map<String, PackedUnit> units =

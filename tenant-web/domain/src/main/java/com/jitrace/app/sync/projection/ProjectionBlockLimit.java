@@ -1,15 +1,15 @@
 package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.sync.routing.BlockEntrySlice;
-import com.jitrace.chain.entry.Limits;
+import com.jitrace.chain.entry.ChainLimits;
 
 /** Counts the blocks of one transaction, which must end in time and fit into memory. */
 final class ProjectionBlockLimit {
     static final int BLOCKS_MAX = 50;
     /** Half a full block, so that one which is nearly full is not followed by another. */
-    private static final int ENTRIES_MAX = Limits.BLOCK_LEAVES_MAX / 2;
+    private static final int ENTRIES_MAX = ChainLimits.BLOCK_LEAVES_MAX / 2;
 
-    private static final long TOUCHES_MAX = Limits.BLOCK_TOUCHES_MAX;
+    private static final long TOUCHES_MAX = ChainLimits.BLOCK_TOUCHES_MAX;
 
     private int blocks;
     private long entries;

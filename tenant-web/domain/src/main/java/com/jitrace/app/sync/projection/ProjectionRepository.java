@@ -9,17 +9,17 @@ import com.jitrace.app.sync.readmodel.CertifiedParty;
 import com.jitrace.app.sync.readmodel.CertifiedProduct;
 import com.jitrace.app.sync.readmodel.CountedStock;
 import com.jitrace.app.sync.readmodel.GoodsSumKey;
+import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.sync.readmodel.ItemQueries;
 import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import com.jitrace.app.sync.readmodel.PackedUnit;
-import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.StockEvent;
 import com.jitrace.app.sync.readmodel.UnitEvent;
 import com.jitrace.app.sync.routing.PackingList;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.IndexRanges;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
@@ -180,7 +180,8 @@ public class ProjectionRepository {
                 .list(
                         session,
                         row -> new BatchItems(
-                                row.getString("ref"), Ranges.of(row.getInt("first_index"), row.getInt("last_index"))));
+                                row.getString("ref"),
+                                IndexRanges.of(row.getInt("first_index"), row.getInt("last_index"))));
     }
 
     void releaseUnitsInside(Set<String> units) {

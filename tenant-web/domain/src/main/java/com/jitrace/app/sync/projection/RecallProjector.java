@@ -4,11 +4,11 @@ import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Lift;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Recall;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.LiftRecallStatement;
+import com.jitrace.chain.entry.RecallScope;
+import com.jitrace.chain.entry.RecallStatement;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,7 +27,7 @@ final class RecallProjector {
         this.journal = journal;
     }
 
-    void write(Recall recall) {
+    void write(RecallStatement recall) {
         touch(recall.scope(), "recall");
         for (RecallFlag.Target target : targets(recall.scope())) {
             projectionRepository.insert(new RecallFlag(
@@ -40,7 +40,7 @@ final class RecallProjector {
     }
 
     /** Lifts the recall for exactly the named goods; the rest of a larger recall stays in force. */
-    void write(Lift lift) {
+    void write(LiftRecallStatement lift) {
         touch(lift.scope(), "lift");
         projectionRepository.flush();
         List<RecallFlag.Target> targets = targets(lift.scope());
@@ -56,11 +56,11 @@ final class RecallProjector {
     }
 
     /** Adds the recall to the unit's history. */
-    private void touch(Scope scope, String act) {
-        if (scope instanceof Scope.OfUnit unit) {
+    private void touch(RecallScope scope, String act) {
+        if (scope instanceof RecallScope.OfUnit unit) {
             journal.units()
                     .find(unit.unit())
-                    .ifPresent(found -> journal.unit(StatementProjector.Step.of(act, Details.none()), found));
+                    .ifPresent(found -> journal.unit(StatementProjector.Step.of(act, EventDetails.none()), found));
         }
     }
 
@@ -84,19 +84,19 @@ final class RecallProjector {
                 .toList();
     }
 
-    private static List<RecallFlag.Target> targets(Scope scope) {
-        if (scope instanceof Scope.OfProduct product) {
+    private static List<RecallFlag.Target> targets(RecallScope scope) {
+        if (scope instanceof RecallScope.OfProduct product) {
             return List.of(RecallFlag.Target.whole("product", product.product()));
-        } else if (scope instanceof Scope.OfLot lot) {
+        } else if (scope instanceof RecallScope.OfLot lot) {
             return List.of(RecallFlag.Target.whole("lot", lot.lot()));
-        } else if (scope instanceof Scope.OfBatch batch) {
+        } else if (scope instanceof RecallScope.OfBatch batch) {
             return List.of(RecallFlag.Target.whole("batch", batch.batch()));
-        } else if (scope instanceof Scope.OfUnit unit) {
+        } else if (scope instanceof RecallScope.OfUnit unit) {
             return List.of(RecallFlag.Target.whole("unit", unit.unit()));
         }
         List<RecallFlag.Target> targets = new ArrayList<>();
-        for (BatchItems items : ((Scope.OfItems) scope).items()) {
-            for (Ranges.Range range : items.ranges().ranges()) {
+        for (BatchItems items : ((RecallScope.OfItems) scope).items()) {
+            for (IndexRanges.Range range : items.ranges().ranges()) {
                 targets.add(new RecallFlag.Target("items", items.batch(), range.first(), range.last()));
             }
         }

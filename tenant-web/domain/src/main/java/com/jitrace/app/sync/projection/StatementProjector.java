@@ -10,9 +10,9 @@ import com.jitrace.app.sync.readmodel.UnitEvent;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.app.sync.routing.EntryPosition;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Place;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventPlace;
+import com.jitrace.chain.entry.IndexRanges;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -27,17 +27,17 @@ final class StatementProjector {
      * @param packing the unit named by a packing entry, or ""
      * @param ownerKey the key named by an entry about ownership, or ""
      */
-    record Step(String act, String from, String to, String packing, String ownerKey, Details details) {
-        Step(String act, String to, String packing, Details details) {
+    record Step(String act, String from, String to, String packing, String ownerKey, EventDetails details) {
+        Step(String act, String to, String packing, EventDetails details) {
             this(act, "", to, packing, "", details);
         }
 
-        static Step of(String act, Details details) {
+        static Step of(String act, EventDetails details) {
             return new Step(act, "", "", details);
         }
 
         String region() {
-            return details.place().map(Place::region).orElse("");
+            return details.place().map(EventPlace::region).orElse("");
         }
     }
 
@@ -133,18 +133,18 @@ final class StatementProjector {
                 .preload(contents.stream()
                         .map(row -> new BatchItems(
                                 row.ref(),
-                                Ranges.of(row.run().first(), row.run().last())))
+                                IndexRanges.of(row.run().first(), row.run().last())))
                         .toList());
         return contents;
     }
 
     private ItemEvent event(Step step, String via, String ref, ItemStateRun run) {
-        Optional<Place> place = step.details().place();
+        Optional<EventPlace> place = step.details().place();
         ItemEvent.Circumstances circumstances = new ItemEvent.Circumstances(
                 step.details().at().orElse(0L),
-                place.map(Place::country).orElse(""),
-                place.map(Place::region).orElse(""),
-                place.flatMap(Place::open).orElse(""));
+                place.map(EventPlace::country).orElse(""),
+                place.map(EventPlace::region).orElse(""),
+                place.flatMap(EventPlace::open).orElse(""));
         ItemEvent.Id id = new ItemEvent.Id(line.leaf(), part++);
         return new ItemEvent(id, ref, run.first(), run.last(), step.act(), line.author(), step.to())
                 .of(line.entry(), step.packing(), via)

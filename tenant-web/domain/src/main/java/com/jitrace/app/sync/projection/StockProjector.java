@@ -3,8 +3,8 @@ package com.jitrace.app.sync.projection;
 import com.jitrace.app.sync.readmodel.CountedStock;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.StockEvent;
+import com.jitrace.chain.entry.CountedPartsStatement;
 import com.jitrace.chain.entry.ItemName;
-import com.jitrace.chain.entry.Stock;
 
 /**
  * Writes counted parts. A balance is kept only where this organisation sees every entry that changes it: for its own parties, for its own items, and
@@ -29,7 +29,7 @@ final class StockProjector {
         this.genealogy = partQueries;
     }
 
-    void write(Stock stock) {
+    void write(CountedPartsStatement stock) {
         String author = journal.line().author();
         StockEvent.Flow flow = switch (stock.flow()) {
             case IN -> new StockEvent.Flow("", author, stock.qty());

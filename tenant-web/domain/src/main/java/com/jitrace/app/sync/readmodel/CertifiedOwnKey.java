@@ -2,7 +2,7 @@ package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.OwnKey;
-import com.jitrace.chain.entry.OwnKeyChange;
+import com.jitrace.chain.entry.OwnKeyChangeStatement;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +25,7 @@ public class CertifiedOwnKey {
                 .at(time);
     }
 
-    public void apply(OwnKeyChange change, long blockTime) {
+    public void apply(OwnKeyChangeStatement change, long blockTime) {
         String state = at(blockTime).after(change, blockTime).json().toString();
         rightsQueries.storeOwnKey(change.brand(), state);
     }

@@ -61,13 +61,15 @@ public class InstalledPartRange {
         this.outRegion = out.region();
     }
 
-    public static InstalledPartRange in(String ref, ItemStateRun.Span parts, String parentRef, int parentIndex, Deed in) {
+    public static InstalledPartRange in(
+            String ref, ItemStateRun.Span parts, String parentRef, int parentIndex, Deed in) {
         return new InstalledPartRange(
                 new Id(in.leaf(), ref, parts.first()), parts.last(), parentRef, parentIndex, in, Deed.UNTOLD);
     }
 
     /** Parts that came out of an item, when this organisation could not see the entry that put them in. */
-    public static InstalledPartRange out(String ref, ItemStateRun.Span parts, String parentRef, int parentIndex, Deed out) {
+    public static InstalledPartRange out(
+            String ref, ItemStateRun.Span parts, String parentRef, int parentIndex, Deed out) {
         return new InstalledPartRange(
                 new Id(out.leaf(), ref, parts.first()), parts.last(), parentRef, parentIndex, Deed.UNTOLD, out);
     }

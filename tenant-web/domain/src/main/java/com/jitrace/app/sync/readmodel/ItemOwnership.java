@@ -1,6 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
-import com.jitrace.chain.entry.Limits;
+import com.jitrace.chain.entry.ChainLimits;
 import com.jitrace.chain.merkle.Hash;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -40,7 +40,7 @@ public record ItemOwnership(
 
         /** From when the brand may void it; empty if it is not disputed, or a sale backs it. */
         public Optional<Long> voidableFrom() {
-            return disputedAt.filter(at -> !backedBySale).map(at -> at + Limits.VOID_DELAY_MILLIS);
+            return disputedAt.filter(at -> !backedBySale).map(at -> at + ChainLimits.VOID_DELAY_MILLIS);
         }
     }
 
@@ -123,8 +123,8 @@ public record ItemOwnership(
                         key,
                         since,
                         stolen,
-                        Optional.of(
-                                new NewOwnerKey(event.ownerKey(), event.blockTime() + Limits.RECOVERY_DELAY_MILLIS)),
+                        Optional.of(new NewOwnerKey(
+                                event.ownerKey(), event.blockTime() + ChainLimits.RECOVERY_DELAY_MILLIS)),
                         registration);
             case "dispute" -> disputed(Optional.of(event.blockTime()));
             case "uphold" -> disputed(Optional.empty());

@@ -2,7 +2,7 @@ package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.IndexRanges;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
@@ -102,7 +102,7 @@ public class ItemRunRepository {
                         session,
                         row -> new BatchItems(
                                 row.getString("ref"),
-                                Ranges.of(row.getInt("min_first_index"), row.getInt("max_last_index"))));
+                                IndexRanges.of(row.getInt("min_first_index"), row.getInt("max_last_index"))));
     }
 
     /** Whether the organisation has seen an entry about an item of the batch. */

@@ -2,8 +2,8 @@ package com.jitrace.app.sync.routing;
 
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.ShipStatement;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -154,8 +154,8 @@ public class BlockAudienceRepository {
                 numbers.stream().mapToObj(whole.entries()::get).toList();
         Map<Long, PackingList> lists = new HashMap<>();
         for (EntryPosition line : entries) {
-            if (line.statement() instanceof Ship ship
-                    && ship.goods() instanceof Goods.OfUnit
+            if (line.statement() instanceof ShipStatement ship
+                    && ship.goods() instanceof EventGoods.OfUnit
                     && parties.own().contains(ship.to())) {
                 shippedUnitRepository.read(line.leaf()).ifPresent(list -> lists.put(line.leaf(), list));
             }

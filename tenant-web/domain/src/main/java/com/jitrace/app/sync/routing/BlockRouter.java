@@ -1,27 +1,27 @@
 package com.jitrace.app.sync.routing;
 
-import com.jitrace.chain.entry.Admit;
-import com.jitrace.chain.entry.Authorise;
-import com.jitrace.chain.entry.Building;
-import com.jitrace.chain.entry.Countersign;
-import com.jitrace.chain.entry.Declaration;
-import com.jitrace.chain.entry.Evidence;
-import com.jitrace.chain.entry.Governed;
-import com.jitrace.chain.entry.Issue;
-import com.jitrace.chain.entry.KeyVeto;
-import com.jitrace.chain.entry.Licence;
-import com.jitrace.chain.entry.Lot;
-import com.jitrace.chain.entry.Movement;
-import com.jitrace.chain.entry.Note;
-import com.jitrace.chain.entry.OwnKeyChange;
-import com.jitrace.chain.entry.Ownership;
-import com.jitrace.chain.entry.Packing;
-import com.jitrace.chain.entry.Party;
-import com.jitrace.chain.entry.Product;
-import com.jitrace.chain.entry.Recalling;
-import com.jitrace.chain.entry.Revoke;
-import com.jitrace.chain.entry.Scope;
-import com.jitrace.chain.entry.Stock;
+import com.jitrace.chain.entry.AdmitStatement;
+import com.jitrace.chain.entry.AssemblyStatement;
+import com.jitrace.chain.entry.AuthoriseStatement;
+import com.jitrace.chain.entry.CountedPartsStatement;
+import com.jitrace.chain.entry.CountersignStatement;
+import com.jitrace.chain.entry.DeclarationStatement;
+import com.jitrace.chain.entry.EquivocationStatement;
+import com.jitrace.chain.entry.GovernanceStatement;
+import com.jitrace.chain.entry.IssueCodesStatement;
+import com.jitrace.chain.entry.KeyVetoStatement;
+import com.jitrace.chain.entry.LicenceStatement;
+import com.jitrace.chain.entry.LotStatement;
+import com.jitrace.chain.entry.MovementStatement;
+import com.jitrace.chain.entry.NewPartyStatement;
+import com.jitrace.chain.entry.NoteStatement;
+import com.jitrace.chain.entry.OwnKeyChangeStatement;
+import com.jitrace.chain.entry.OwnershipStatement;
+import com.jitrace.chain.entry.PackingStatement;
+import com.jitrace.chain.entry.ProductStatement;
+import com.jitrace.chain.entry.RecallOrLiftStatement;
+import com.jitrace.chain.entry.RecallScope;
+import com.jitrace.chain.entry.RevokeStatement;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -57,7 +57,8 @@ public final class BlockRouter {
     /** Returns the parties that entries of other authors concern. */
     public Set<String> route() {
         subjects.preloadBrands(block.entries().stream()
-                .flatMap(line -> line.statement() instanceof Admit admit ? Stream.of(admit.party()) : Stream.empty())
+                .flatMap(line ->
+                        line.statement() instanceof AdmitStatement admit ? Stream.of(admit.party()) : Stream.empty())
                 .toList());
         Set<String> receivers = new HashSet<>();
         Map<BlockAudienceRepository.Reader, BitSet> entries = new HashMap<>();
@@ -78,7 +79,7 @@ public final class BlockRouter {
     private List<BlockAudienceRepository.Reader> readers(EntryPosition line) {
         Stream<BlockAudienceRepository.Reader> parties = Stream.concat(Stream.of(line.author()), others(line).stream())
                 .map(party -> new BlockAudienceRepository.Reader(party, false));
-        return line.statement() instanceof Recalling
+        return line.statement() instanceof RecallOrLiftStatement
                 ? Stream.concat(parties, Stream.of(new BlockAudienceRepository.Reader(line.author(), true)))
                         .toList()
                 : parties.toList();
@@ -87,56 +88,57 @@ public final class BlockRouter {
     /** The parties beside the author that an entry concerns. */
     private Set<String> others(EntryPosition line) {
         return switch (line.statement()) {
-            case Governed governed -> ofGoverned(governed, line.author());
-            case Declaration declaration -> ofDeclaration(declaration, line.author());
-            case Movement movement -> goods.move(movement, line);
-            case Packing packing -> goods.pack(packing, line);
-            case Building building -> goods.build(building, line.author());
-            case Stock stock -> with(subjects.of(stock.lot()), stock.to().orElse(line.author()));
-            case Ownership ownership -> goods.own(line);
-            case Recalling recalling -> {
-                if (recalling.scope() instanceof Scope.OfUnit unit) {
+            case GovernanceStatement governed -> ofGoverned(governed, line.author());
+            case DeclarationStatement declaration -> ofDeclaration(declaration, line.author());
+            case MovementStatement movement -> goods.move(movement, line);
+            case PackingStatement packing -> goods.pack(packing, line);
+            case AssemblyStatement building -> goods.build(building, line.author());
+            case CountedPartsStatement stock ->
+                with(subjects.of(stock.lot()), stock.to().orElse(line.author()));
+            case OwnershipStatement ownership -> goods.own(line);
+            case RecallOrLiftStatement recalling -> {
+                if (recalling.scope() instanceof RecallScope.OfUnit unit) {
                     goods.step(unit.unit(), "", line);
                 }
                 yield Set.of();
             }
-            case Evidence evidence -> Set.of();
+            case EquivocationStatement evidence -> Set.of();
         };
     }
 
-    private Set<String> ofGoverned(Governed governed, String author) {
-        if (governed instanceof Party party) {
+    private Set<String> ofGoverned(GovernanceStatement governed, String author) {
+        if (governed instanceof NewPartyStatement party) {
             return with(subjects.brandOf(party.party()), party.party());
-        } else if (governed instanceof Licence licence) {
+        } else if (governed instanceof LicenceStatement licence) {
             subjects.add(licence.licence(), Set.of(author));
             return Set.of(licence.brand());
         }
         return Set.of();
     }
 
-    private Set<String> ofDeclaration(Declaration declaration, String author) {
+    private Set<String> ofDeclaration(DeclarationStatement declaration, String author) {
         return switch (declaration) {
-            case Lot lot -> {
+            case LotStatement lot -> {
                 subjects.add(lot.lot(), Set.of(author));
                 yield Set.of();
             }
-            case Issue issue -> {
+            case IssueCodesStatement issue -> {
                 subjects.add(issue.batch(), Set.of(issue.brand()));
                 yield subjects.of(issue.licence());
             }
-            case Authorise given -> {
+            case AuthoriseStatement given -> {
                 Set<String> parties = with(subjects.brandOf(author), given.to());
                 subjects.add(given.auth(), with(parties, author));
                 given.parent().ifPresent(parent -> subjects.add(parent, Set.of(given.to())));
                 yield parties;
             }
-            case Revoke revoke -> subjects.of(revoke.auth());
-            case Admit admit -> with(subjects.brandOf(admit.party()), admit.party());
-            case Product product -> Set.of();
-            case Note note -> Set.of();
-            case KeyVeto veto -> Set.of();
-            case Countersign countersign -> Set.of();
-            case OwnKeyChange change -> Set.of(change.brand());
+            case RevokeStatement revoke -> subjects.of(revoke.auth());
+            case AdmitStatement admit -> with(subjects.brandOf(admit.party()), admit.party());
+            case ProductStatement product -> Set.of();
+            case NoteStatement note -> Set.of();
+            case KeyVetoStatement veto -> Set.of();
+            case CountersignStatement countersign -> Set.of();
+            case OwnKeyChangeStatement change -> Set.of(change.brand());
         };
     }
 

@@ -1,12 +1,12 @@
 package com.jitrace.app.sync.routing;
 
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.ItemName;
-import com.jitrace.chain.entry.Movement;
-import com.jitrace.chain.entry.Ownership;
-import com.jitrace.chain.entry.Packing;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.MovementStatement;
+import com.jitrace.chain.entry.OwnershipStatement;
+import com.jitrace.chain.entry.PackingStatement;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.gateway.CertifiedBlock;
 import java.util.List;
@@ -32,20 +32,22 @@ public record EntryPosition(long height, long time, CertifiedBlock.Batch batch, 
 
     /** The items that a movement or an owner's entry names; none if it names a unit, and for all other entries. */
     public List<BatchItems> looseItems() {
-        if (statement() instanceof Ownership ownership) {
+        if (statement() instanceof OwnershipStatement ownership) {
             return List.of(only(ownership.item()));
         }
-        return statement() instanceof Movement movement && movement.goods() instanceof Goods.Loose loose
+        return statement() instanceof MovementStatement movement && movement.goods() instanceof EventGoods.Loose loose
                 ? loose.items()
                 : List.of();
     }
 
     /** The same, or the items that a packing names. */
     public List<BatchItems> namedItems() {
-        return statement() instanceof Packing packing ? packing.contents().items() : looseItems();
+        return statement() instanceof PackingStatement packing
+                ? packing.contents().items()
+                : looseItems();
     }
 
     static BatchItems only(ItemName item) {
-        return new BatchItems(item.batch(), Ranges.of(item.index(), item.index()));
+        return new BatchItems(item.batch(), IndexRanges.of(item.index(), item.index()));
     }
 }

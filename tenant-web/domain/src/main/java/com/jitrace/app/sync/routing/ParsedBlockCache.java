@@ -4,7 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.Head;
+import com.jitrace.chain.gateway.ChainHead;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -31,7 +31,7 @@ public class ParsedBlockCache {
     }
 
     /** The newest certified block that this node has. */
-    public Head head() {
+    public ChainHead head() {
         return chain.head();
     }
 

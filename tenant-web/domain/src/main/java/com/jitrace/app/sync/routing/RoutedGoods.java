@@ -6,23 +6,23 @@ import com.jitrace.app.sync.readmodel.ItemRunTableRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.AssignLot;
+import com.jitrace.chain.entry.AssemblyStatement;
+import com.jitrace.chain.entry.AssignLotStatement;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Building;
-import com.jitrace.chain.entry.Cancel;
-import com.jitrace.chain.entry.Commission;
-import com.jitrace.chain.entry.Correct;
-import com.jitrace.chain.entry.Destroy;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Movement;
-import com.jitrace.chain.entry.Observe;
-import com.jitrace.chain.entry.Pack;
-import com.jitrace.chain.entry.Packing;
-import com.jitrace.chain.entry.Receive;
-import com.jitrace.chain.entry.Release;
-import com.jitrace.chain.entry.Return;
-import com.jitrace.chain.entry.Sell;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.CancelStatement;
+import com.jitrace.chain.entry.CommissionStatement;
+import com.jitrace.chain.entry.CorrectStatement;
+import com.jitrace.chain.entry.DestroyStatement;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.MovementStatement;
+import com.jitrace.chain.entry.ObserveStatement;
+import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackingStatement;
+import com.jitrace.chain.entry.ReceiveStatement;
+import com.jitrace.chain.entry.ReleaseStatement;
+import com.jitrace.chain.entry.ReturnStatement;
+import com.jitrace.chain.entry.SellStatement;
+import com.jitrace.chain.entry.ShipStatement;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -68,27 +68,27 @@ final class RoutedGoods {
     }
 
     /** Applies a movement; returns the brand and the parties that it concerns. */
-    Set<String> move(Movement movement, EntryPosition line) {
-        Set<String> parties = movement.goods() instanceof Goods.OfUnit unit
+    Set<String> move(MovementStatement movement, EntryPosition line) {
+        Set<String> parties = movement.goods() instanceof EventGoods.OfUnit unit
                 ? moveUnit(movement, unit.unit(), line)
                 : change(line.looseItems(), state -> after(movement, line.author(), state));
-        if (movement instanceof Ship ship) {
+        if (movement instanceof ShipStatement ship) {
             parties.add(ship.to());
             ship.from().ifPresent(parties::add);
         }
         return parties;
     }
 
-    private Set<String> moveUnit(Movement movement, String unit, EntryPosition line) {
+    private Set<String> moveUnit(MovementStatement movement, String unit, EntryPosition line) {
         runs.flush();
         List<String> within = within(unit);
         Set<String> brand = subjects.of(unit);
-        if (movement instanceof Ship ship
+        if (movement instanceof ShipStatement ship
                 && !brand.contains(ship.to())
                 && !ship.from().orElse(line.author()).equals(ship.to())) {
             shippedUnitRepository.store(line.leaf(), within);
         }
-        step(unit, movement instanceof Ship ship ? ship.to() : "", line);
+        step(unit, movement instanceof ShipStatement ship ? ship.to() : "", line);
         List<BatchItems> contents = routedRunRepository.itemsInUnits(within);
         Set<String> parties =
                 change(contents, state -> after(movement, line.author(), state).withUnit(state.unit()));
@@ -106,27 +106,27 @@ final class RoutedGoods {
         return all;
     }
 
-    private static ItemState after(Movement movement, String author, ItemState state) {
+    private static ItemState after(MovementStatement movement, String author, ItemState state) {
         return switch (movement) {
-            case Release release -> heldBy(author, state);
-            case Commission commission -> heldBy(author, state);
-            case Receive receive -> heldBy(author, state);
-            case Return back -> heldBy(author, state);
+            case ReleaseStatement release -> heldBy(author, state);
+            case CommissionStatement commission -> heldBy(author, state);
+            case ReceiveStatement receive -> heldBy(author, state);
+            case ReturnStatement back -> heldBy(author, state);
             // the addressee from which a brand takes goods back must hear of the brand's receipt
-            case Ship ship
+            case ShipStatement ship
             when ship.from().filter(ship.to()::equals).isPresent()
                     && !state.addressee().isEmpty() ->
                 state.withCustodian(state.addressee()).withAddressee(ship.to()).withUnit("");
-            case Ship ship ->
+            case ShipStatement ship ->
                 state.withCustodian(ship.from().orElse(author))
                         .withAddressee(ship.to())
                         .withUnit("");
-            case Sell sell -> state.withUnit("");
-            case Cancel cancel -> state.withUnit("");
-            case Destroy destroy -> state.withUnit("");
-            case Observe observe -> state;
-            case AssignLot assignment -> state;
-            case Correct correct -> state;
+            case SellStatement sell -> state.withUnit("");
+            case CancelStatement cancel -> state.withUnit("");
+            case DestroyStatement destroy -> state.withUnit("");
+            case ObserveStatement observe -> state;
+            case AssignLotStatement assignment -> state;
+            case CorrectStatement correct -> state;
         };
     }
 
@@ -135,8 +135,8 @@ final class RoutedGoods {
     }
 
     /** Applies a packing; returns the brand. Only the holder can pack, so it concerns nobody else. */
-    Set<String> pack(Packing packing, EntryPosition line) {
-        String around = packing instanceof Pack ? packing.unit() : "";
+    Set<String> pack(PackingStatement packing, EntryPosition line) {
+        String around = packing instanceof PackStatement ? packing.unit() : "";
         List<String> inner = packing.contents().units();
         change(packing.contents().items(), state -> heldBy(line.author(), state).withUnit(around));
         if (around.isEmpty()) {
@@ -156,7 +156,7 @@ final class RoutedGoods {
     }
 
     /** Applies an assembly or its opposite; returns the brands and holders of item and parts. */
-    Set<String> build(Building building, String author) {
+    Set<String> build(AssemblyStatement building, String author) {
         Set<String> parties = change(List.of(EntryPosition.only(building.item())), UnaryOperator.identity());
         parties.addAll(
                 change(building.parts().items(), state -> heldBy(author, state).withUnit("")));

@@ -2,7 +2,7 @@ package com.jitrace.app.sync.routing;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.IndexRanges;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -24,6 +24,7 @@ class RoutedRunRepository {
                 .list(
                         session,
                         row -> new BatchItems(
-                                row.getString("ref"), Ranges.of(row.getInt("first_index"), row.getInt("last_index"))));
+                                row.getString("ref"),
+                                IndexRanges.of(row.getInt("first_index"), row.getInt("last_index"))));
     }
 }

@@ -21,9 +21,9 @@ import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.OwnersWord;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.OwnerSignedStatement;
+import com.jitrace.chain.entry.RecallScope;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +37,7 @@ class ScanVerdictServiceTest {
     void aTheftAndASaleAreToldWithoutTheDatabase() throws SQLException {
         TestChannel channel = TestChannel.of("Stolen in an outage");
         TestOwner robbed = OwnerScenes.registers(channel.code(0));
-        TestOwner.done(robbed.say(OwnersWord.Kind.STOLEN));
+        TestOwner.done(robbed.say(OwnerSignedStatement.Kind.STOLEN));
         TestOwner owner = OwnerScenes.registers(channel.code(1));
         APPLICATION.settleAndPublish();
         APPLICATION.clock().move(Duration.ofSeconds(2));
@@ -59,7 +59,7 @@ class ScanVerdictServiceTest {
         APPLICATION.clock().move(Duration.ofMinutes(3));
         APPLICATION.loadWarnings();
 
-        recall(singly, new Scope.OfItems(List.of(new BatchItems(singly.ref(), Ranges.of(0, 0)))));
+        recall(singly, new RecallScope.OfItems(List.of(new BatchItems(singly.ref(), IndexRanges.of(0, 0)))));
         recall(
                 byLot,
                 byLot.asBrand(() -> APPLICATION
@@ -67,7 +67,7 @@ class ScanVerdictServiceTest {
                                 .named(TestChannel.LOT, Optional.of(byLot.product())))
                         .getFirst());
         mark(marked, GoodsMarkKind.STOLEN);
-        TestOwner.done(robbed.say(OwnersWord.Kind.STOLEN));
+        TestOwner.done(robbed.say(OwnerSignedStatement.Kind.STOLEN));
         APPLICATION.settleAndPublish();
         List<String> codes = List.of(singly.code(0), byLot.code(0), marked.code(0), robbed.code(), marked.code(1));
 
@@ -120,7 +120,7 @@ class ScanVerdictServiceTest {
                 .isInstanceOf(GoodsMarkService.Marked.class);
     }
 
-    private static void recall(TestChannel goods, Scope scope) {
+    private static void recall(TestChannel goods, RecallScope scope) {
         RecallService.Asked asked = (RecallService.Asked) goods.asBrand(() ->
                 APPLICATION.the(RecallService.class).ask(List.of(scope), new RecallNotice("Glass", "Bring it back")));
         APPLICATION.as(

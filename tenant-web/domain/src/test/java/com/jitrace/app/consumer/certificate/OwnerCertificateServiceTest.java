@@ -8,7 +8,7 @@ import com.jitrace.app.consumer.ownership.TestOwner;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.text.Language;
-import com.jitrace.chain.entry.OwnersWord;
+import com.jitrace.chain.entry.OwnerSignedStatement;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.json.JsonObject;
 import java.io.ByteArrayInputStream;
@@ -42,10 +42,10 @@ class OwnerCertificateServiceTest {
                         .holds())
                 .isTrue();
 
-        done(owner.say(OwnersWord.Kind.STOLEN));
+        done(owner.say(OwnerSignedStatement.Kind.STOLEN));
         assertThat(setIn(file)).containsExactly("suspension");
 
-        done(owner.say(OwnersWord.Kind.FOUND));
+        done(owner.say(OwnerSignedStatement.Kind.FOUND));
         owner.presentTo(owner.another());
         assertThat(setIn(file)).containsExactly("revocation");
         assertThat(ownerCertificateService

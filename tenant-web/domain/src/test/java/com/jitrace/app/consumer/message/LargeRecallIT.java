@@ -15,7 +15,7 @@ import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.text.Language;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.RecallScope;
 import com.jitrace.rules.ReferenceWork;
 import com.jitrace.rules.TestSize;
 import java.time.Duration;
@@ -45,7 +45,7 @@ class LargeRecallIT {
             for (TestOwner owner : owners) {
                 phones.add(messages.phoneOf(Language.ENGLISH, owner));
             }
-            RecallService.Asking asked = messages.askToRecall(new Scope.OfProduct(channel.product()));
+            RecallService.Asking asked = messages.askToRecall(new RecallScope.OfProduct(channel.product()));
 
             long begun = System.nanoTime();
             messages.approve(asked);

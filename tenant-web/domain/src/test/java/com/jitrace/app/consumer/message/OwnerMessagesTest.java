@@ -23,9 +23,9 @@ import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.text.Language;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.OwnersWord;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.OwnerSignedStatement;
+import com.jitrace.chain.entry.RecallScope;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Multipart;
 import jakarta.mail.Session;
@@ -68,7 +68,7 @@ class OwnerMessagesTest {
         Device one = messages.phoneOf(Language.CHINESE, owner);
         Device collector = messages.phoneOf(Language.ENGLISH, ownerOf(1), ownerOf(2));
         ownerOf(3);
-        done(ownerOf(4).say(OwnersWord.Kind.RENOUNCE));
+        done(ownerOf(4).say(OwnerSignedStatement.Kind.RENOUNCE));
         Device spared = messages.phoneOf(Language.ENGLISH, ownerOf(10));
         messages.approve(messages.askToRecall(items(0, 9)));
         assertThat(messages.reach()).isEqualTo(new RecallOwnerCounts(4, 0, 0, 3, 0));
@@ -190,7 +190,7 @@ class OwnerMessagesTest {
         TestOwner stranger = ownerOf(2);
         assertThat(done(giveMail(ownerOf(1), address + SECRET)).mailConfirmed()).isTrue();
 
-        messages.approve(messages.askToRecall(new Scope.OfProduct(channel.product())));
+        messages.approve(messages.askToRecall(new RecallScope.OfProduct(channel.product())));
         messages.send();
 
         assertThat(letters()).hasSize(2).last().asString().contains("Recall: Brut", "It may burst", "#mail/" + token);
@@ -270,7 +270,7 @@ class OwnerMessagesTest {
         assertThat(channel.asBrand(repair)).isEmpty();
         messages.send();
         assertThat(phone.take()).singleElement().asString().contains("service book");
-        done(owner.say(OwnersWord.Kind.STOLEN));
+        done(owner.say(OwnerSignedStatement.Kind.STOLEN));
         assertThat(channel.asBrand(repair)).contains(AfterSalesRefusal.STOLEN);
     }
 
@@ -288,11 +288,11 @@ class OwnerMessagesTest {
         return OwnerScenes.registers(channel.code(index));
     }
 
-    private Scope items(int first, int last) {
-        return new Scope.OfItems(List.of(new BatchItems(channel.ref(), Ranges.of(first, last))));
+    private RecallScope items(int first, int last) {
+        return new RecallScope.OfItems(List.of(new BatchItems(channel.ref(), IndexRanges.of(first, last))));
     }
 
-    private void lift(Scope scope) {
+    private void lift(RecallScope scope) {
         messages.approve(
                 channel.asBrand(() -> APPLICATION.the(RecallService.class).askToLift(List.of(scope))));
     }

@@ -16,7 +16,7 @@ import com.jitrace.app.supply.recall.RecallService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.text.Language;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.RecallScope;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +37,7 @@ record TestMessages(TestChannel channel, TestPushService service) implements Aut
         return phone;
     }
 
-    RecallService.Asking askToRecall(Scope scope) {
+    RecallService.Asking askToRecall(RecallScope scope) {
         RecallNotice notice =
                 new RecallNotice("It may burst", "Bring it back", Map.of("zh-CN", new RecallNotice("可能爆裂", "请退回")));
         return channel.asBrand(() -> APPLICATION.the(RecallService.class).ask(List.of(scope), notice));

@@ -28,8 +28,8 @@ import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.chain.entry.Act;
-import com.jitrace.chain.entry.OwnersWord;
+import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.OwnerSignedStatement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +55,7 @@ class DisputesTest {
         TestOrganisation shop = TestOrganisation.partner(APPLICATION, "Quay shop", made.brand());
         long now = APPLICATION.clock().millis();
         AuthorisationService.Scope scope = new AuthorisationService.Scope(
-                Set.of(Act.RECEIVE, Act.SELL, Act.RETURN),
+                Set.of(AuthorisedAct.RECEIVE, AuthorisedAct.SELL, AuthorisedAct.RETURN),
                 Set.of(made.product()),
                 Set.of("DE-HH"),
                 now,
@@ -110,7 +110,7 @@ class DisputesTest {
         assertThat(decide(id, DisputeAction.MARK)).isEqualTo(OwnerRequestResult.of(DisputeAction.MARK));
         assertThat(decide(id, DisputeAction.MARK)).as("a double click").isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
         APPLICATION.settle();
-        done(cheat.say(OwnersWord.Kind.STOLEN));
+        done(cheat.say(OwnerSignedStatement.Kind.STOLEN));
 
         assertThat(wording().headline()).isEqualTo("Who owns this item is disputed.");
         assertThat(wording().notes())
@@ -128,7 +128,7 @@ class DisputesTest {
         assertThat(buyer.owns()).isTrue();
         assertThat(buyer.item().verdict().state()).isEqualTo(VerdictState.SOLD);
         assertThat(wording().notes()).noneMatch(note -> note.contains("disputes"));
-        done(buyer.say(OwnersWord.Kind.RENOUNCE));
+        done(buyer.say(OwnerSignedStatement.Kind.RENOUNCE));
         assertThat(buyer.claim("", "Hamburg"))
                 .as("the permission is used up")
                 .isEqualTo(OwnerRefusal.HIDDEN_CODE.answer());

@@ -14,8 +14,8 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.OutboxMessage;
 import com.jitrace.app.testing.TestChain;
-import com.jitrace.chain.entry.OwnersWord;
-import com.jitrace.chain.entry.Transfer;
+import com.jitrace.chain.entry.OwnerSignedStatement;
+import com.jitrace.chain.entry.OwnerTransferStatement;
 import com.jitrace.chain.signing.SecretKey;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,7 @@ class HandoverServiceTest {
                 buyer.key(),
                 deal.transfer().offer().sig()));
         assertThat(buyer.owns()).isTrue();
-        assertThat(seller.say(OwnersWord.Kind.STOLEN)).isEqualTo(OwnerRefusal.SIGNATURE.answer());
+        assertThat(seller.say(OwnerSignedStatement.Kind.STOLEN)).isEqualTo(OwnerRefusal.SIGNATURE.answer());
     }
 
     @Test
@@ -52,16 +52,16 @@ class HandoverServiceTest {
         SecretKey ofBrand = SecretKey.ofSeed(APPLICATION
                 .the(Databases.class)
                 .of(brand, session -> APPLICATION.the(Keyring.class).seed(brand, session.find(PartyKey.class, party))));
-        Transfer replayed = seller.presentTo(buyer);
+        OwnerTransferStatement replayed = seller.presentTo(buyer);
         buyer.presentTo(seller);
-        Transfer sound = seller.deal(invite, buyer).transfer();
+        OwnerTransferStatement sound = seller.deal(invite, buyer).transfer();
         Outbox outbox = APPLICATION.the(Outbox.class);
-        for (Transfer forged : List.of(
+        for (OwnerTransferStatement forged : List.of(
                 new TestOwner(seller.code(), ofBrand).deal(invite, buyer).transfer(),
                 new TestOwner(seller.code(), TestChain.OPERATOR_KEY)
                         .deal(invite, buyer)
                         .transfer(),
-                new Transfer(sound.item(), invite.key(), sound.offer(), sound.accept()),
+                new OwnerTransferStatement(sound.item(), invite.key(), sound.offer(), sound.accept()),
                 replayed)) {
             long id = APPLICATION
                     .the(Databases.class)
@@ -79,28 +79,28 @@ class HandoverServiceTest {
                 seller.item(), deal.request(), deal.transfer().offer().sig()));
         assertThat(HANDING.cancel(seller.item(), seller.request("cancel", "")))
                 .isEqualTo(OwnerRefusal.PRESENT_OPEN.answer());
-        done(seller.say(OwnersWord.Kind.WITHDRAW));
+        done(seller.say(OwnerSignedStatement.Kind.WITHDRAW));
         assertThat(HANDING.accept(seller.item(), deal.invite(), deal.acceptance()))
                 .isEqualTo(OwnerRefusal.OFFER_ENDED.answer());
     }
 
     @Test
     void aStolenItemReadsSoAndIsNotHandedOn() {
-        done(seller.say(OwnersWord.Kind.STOLEN));
+        done(seller.say(OwnerSignedStatement.Kind.STOLEN));
         assertThat(seller.item().verdict().state()).isEqualTo(VerdictState.STOLEN);
         assertThat(HANDING.invite(seller.item(), seller.request("offer", invite.key()), ""))
                 .isEqualTo(OwnerRefusal.STOLEN.answer());
-        done(seller.say(OwnersWord.Kind.FOUND));
+        done(seller.say(OwnerSignedStatement.Kind.FOUND));
         assertThat(seller.item().verdict().state()).isEqualTo(VerdictState.SOLD);
     }
 
     @Test
     void theLimitOfADayNeverKeepsAnOwnerFromReportingATheft() {
         for (int i = 0; i < OwnerActSubmitter.ACTS_A_DAY_MAX; i++) {
-            done(seller.say(OwnersWord.Kind.WITHDRAW));
+            done(seller.say(OwnerSignedStatement.Kind.WITHDRAW));
         }
-        assertThat(seller.say(OwnersWord.Kind.WITHDRAW)).isEqualTo(OwnerRefusal.TOO_OFTEN.answer());
-        done(seller.say(OwnersWord.Kind.STOLEN));
+        assertThat(seller.say(OwnerSignedStatement.Kind.WITHDRAW)).isEqualTo(OwnerRefusal.TOO_OFTEN.answer());
+        done(seller.say(OwnerSignedStatement.Kind.STOLEN));
     }
 
     @Test

@@ -22,8 +22,8 @@ import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.chain.entry.OwnersWord;
-import com.jitrace.chain.merkle.Tag;
+import com.jitrace.chain.entry.OwnerSignedStatement;
+import com.jitrace.chain.merkle.DomainSeparationTag;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -55,16 +55,18 @@ class ItemClaimServiceTest {
                         .verdict()
                         .state())
                 .isEqualTo(VerdictState.SOLD);
-        assertThat(BAGS.asBrand(() ->
-                        APPLICATION.the(MovementService.class).record(new SellGoodsCommand(only(buyer), TestChannel.LYON))))
+        assertThat(BAGS.asBrand(() -> APPLICATION
+                        .the(MovementService.class)
+                        .record(new SellGoodsCommand(only(buyer), TestChannel.LYON))))
                 .isInstanceOf(RecordingResult.NotRecorded.class);
     }
 
     @Test
     void aShopIsToldAtOnceThatAnOwnedItemCannotBeTakenBack() {
         done(buyer.claim());
-        assertThat(BAGS.asBrand(() ->
-                        APPLICATION.the(MovementService.class).record(new ReturnGoodsCommand(only(buyer), Optional.empty()))))
+        assertThat(BAGS.asBrand(() -> APPLICATION
+                        .the(MovementService.class)
+                        .record(new ReturnGoodsCommand(only(buyer), Optional.empty()))))
                 .isInstanceOfSatisfying(
                         RecordingResult.NotRecorded.class,
                         not -> assertThat(not.refusals())
@@ -78,18 +80,19 @@ class ItemClaimServiceTest {
         BAGS.ship(only(buyer));
         done(buyer.claim());
         OwnableItem owned = buyer.item();
-        String sig = buyer.sign(
-                Tag.OWNER.before(OwnersWord.signed(owned.chain(), OwnersWord.Kind.RENOUNCE, owned.name(), 1)));
+        String sig = buyer.sign(DomainSeparationTag.OWNER.before(
+                OwnerSignedStatement.signed(owned.chain(), OwnerSignedStatement.Kind.RENOUNCE, owned.name(), 1)));
         assertThat(new ItemFlagService(APPLICATION.the(OwnerActSubmitter.class), ChainRulesVersion.FIRST)
-                        .flag(owned, OwnersWord.Kind.RENOUNCE, sig))
+                        .flag(owned, OwnerSignedStatement.Kind.RENOUNCE, sig))
                 .as("released validators never see the new entry")
                 .isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
 
-        done(buyer.say(OwnersWord.Kind.RENOUNCE));
+        done(buyer.say(OwnerSignedStatement.Kind.RENOUNCE));
         assertThat(buyer.item().verdict().owner()).isEmpty();
         TestChannel.certified(
                 BAGS.asBrand(() -> movementService.record(new ReturnGoodsCommand(only(buyer), Optional.empty()))));
-        TestChannel.certified(BAGS.asBrand(() -> movementService.record(new SellGoodsCommand(only(buyer), TestChannel.LYON))));
+        TestChannel.certified(
+                BAGS.asBrand(() -> movementService.record(new SellGoodsCommand(only(buyer), TestChannel.LYON))));
         TestOwner next = buyer.another();
         done(next.claimByReceipt(BAGS.asBrand(next::receiptCode)));
         assertThat(next.owns()).isTrue();
@@ -143,7 +146,8 @@ class ItemClaimServiceTest {
     @Test
     void theHiddenCodeOfAnItemThatWasTakenBackIsNotEnough() {
         MovementService movementService = APPLICATION.the(MovementService.class);
-        TestChannel.certified(BAGS.asBrand(() -> movementService.record(new SellGoodsCommand(only(buyer), TestChannel.LYON))));
+        TestChannel.certified(
+                BAGS.asBrand(() -> movementService.record(new SellGoodsCommand(only(buyer), TestChannel.LYON))));
         TestChannel.certified(
                 BAGS.asBrand(() -> movementService.record(new ReturnGoodsCommand(only(buyer), Optional.empty()))));
         BAGS.ship(only(buyer));

@@ -22,9 +22,9 @@ import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.chain.entry.OwnersWord;
-import com.jitrace.chain.entry.Recovery;
-import com.jitrace.chain.merkle.Tag;
+import com.jitrace.chain.entry.OwnerRecoveryStatement;
+import com.jitrace.chain.entry.OwnerSignedStatement;
+import com.jitrace.chain.merkle.DomainSeparationTag;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -60,7 +60,8 @@ class ItemRecoveryServiceTest {
         return itemRecoveryService.finish(
                 item,
                 next.key(),
-                next.sign(Tag.OWNER.before(Recovery.signed(item.chain(), item.name(), next.key(), item.sequence()))));
+                next.sign(DomainSeparationTag.OWNER.before(
+                        OwnerRecoveryStatement.signed(item.chain(), item.name(), next.key(), item.sequence()))));
     }
 
     @Test
@@ -80,7 +81,7 @@ class ItemRecoveryServiceTest {
     @Test
     void theOldKeyStopsIt() {
         announce();
-        done(lost.say(OwnersWord.Kind.VETO));
+        done(lost.say(OwnerSignedStatement.Kind.VETO));
         assertThat(done(itemRecoveryService.follow(next.item(), next.key()))).isEqualTo(RecoveryCase.Stage.STOPPED);
         assertThat(lost.item().verdict().owner().flatMap(ItemOwnership::recovery))
                 .isEmpty();
@@ -104,8 +105,9 @@ class ItemRecoveryServiceTest {
         TestOrganisation brand = TestOrganisation.brand(APPLICATION, "Wound Up");
         String product = brand.product("Heirloom");
         TestChannel made = new TestChannel(brand, brand, product, brand.codes(product, 1));
-        TestChannel.certified(made.asBrand(() ->
-                APPLICATION.the(MovementService.class).record(new ReleaseGoodsCommand(made.items(0, 0), Optional.empty()))));
+        TestChannel.certified(made.asBrand(() -> APPLICATION
+                .the(MovementService.class)
+                .record(new ReleaseGoodsCommand(made.items(0, 0), Optional.empty()))));
         TestOwner heir = TestOwner.of(made.code(0));
         done(heir.another().claim());
         done(itemRecoveryService.ask(heir.item(), HiddenCodes.of(heir.item().issued()), heir.key(), "receipt 18"));
@@ -140,10 +142,10 @@ class ItemRecoveryServiceTest {
         String product = brand.product("Keepsake");
         TestChannel made = new TestChannel(brand, brand, product, brand.codes(product, 1));
         MovementService movementService = APPLICATION.the(MovementService.class);
-        TestChannel.certified(
-                made.asBrand(() -> movementService.record(new ReleaseGoodsCommand(made.items(0, 0), Optional.empty()))));
-        TestChannel.certified(
-                made.asBrand(() -> movementService.record(new SellGoodsCommand(made.items(0, 0), TestChannel.HAMBURG))));
+        TestChannel.certified(made.asBrand(
+                () -> movementService.record(new ReleaseGoodsCommand(made.items(0, 0), Optional.empty()))));
+        TestChannel.certified(made.asBrand(
+                () -> movementService.record(new SellGoodsCommand(made.items(0, 0), TestChannel.HAMBURG))));
         APPLICATION.clock().move(Duration.ofHours(2));
 
         TestOwner heir = TestOwner.of(made.code(0));

@@ -5,10 +5,10 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
-import com.jitrace.chain.entry.Claim;
 import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.OwnerClaimStatement;
 import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.merkle.Tag;
+import com.jitrace.chain.merkle.DomainSeparationTag;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,11 +35,12 @@ public final class OwnerScenes {
             TestOwner owner = TestOwner.of(channel.code(index));
             ItemName item = new ItemName(channel.ref(), index);
             owners.add(owner);
-            claims.add(new Claim(
+            claims.add(new OwnerClaimStatement(
                     item,
                     Optional.empty(),
                     owner.key(),
-                    owner.sign(Tag.CLAIM.before(Claim.signed(any.chain(), item, owner.key(), 0)))));
+                    owner.sign(DomainSeparationTag.CLAIM.before(
+                            OwnerClaimStatement.signed(any.chain(), item, owner.key(), 0)))));
             if (claims.size() == CLAIMS_IN_A_BATCH || owners.size() == indices.size()) {
                 APPLICATION
                         .the(Databases.class)

@@ -11,12 +11,12 @@ import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.text.Language;
 import com.jitrace.chain.checkpoint.Genesis;
-import com.jitrace.chain.entry.OwnersWord;
-import com.jitrace.chain.epoch.Succession;
-import com.jitrace.chain.proof.AnswerCheck;
-import com.jitrace.chain.proof.Label;
+import com.jitrace.chain.entry.OwnerSignedStatement;
+import com.jitrace.chain.epoch.ValidatorSuccession;
+import com.jitrace.chain.proof.CheckpointSigners;
 import com.jitrace.chain.proof.LooseJsonReader;
-import com.jitrace.chain.proof.Signers;
+import com.jitrace.chain.proof.PrintedItemLabel;
+import com.jitrace.chain.proof.VerdictProofVerifier;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +31,7 @@ class OwnersAnswersAreProvedTest {
         TestOwner second = first.another();
         first.presentTo(second);
         isProvedUnlessChanged(second, "owned", "\"key\":\"" + second.key(), "\"key\":\"" + first.key());
-        TestOwner.done(second.say(OwnersWord.Kind.STOLEN));
+        TestOwner.done(second.say(OwnerSignedStatement.Kind.STOLEN));
         isProvedUnlessChanged(second, "stolen", "\"stolen\":true", "\"stolen\":false");
     }
 
@@ -54,9 +54,11 @@ class OwnersAnswersAreProvedTest {
     }
 
     private String status(String answer, TestOwner owner) {
-        Signers signers = new Signers(
-                Genesis.parse(verdictProofBuilder.genesis()), Succession.parse(verdictProofBuilder.succession()));
-        return AnswerCheck.check(signers, LooseJsonReader.read(answer.getBytes(UTF_8)), new Label("", owner.code()))
+        CheckpointSigners signers = new CheckpointSigners(
+                Genesis.parse(verdictProofBuilder.genesis()),
+                ValidatorSuccession.parse(verdictProofBuilder.succession()));
+        return VerdictProofVerifier.check(
+                        signers, LooseJsonReader.read(answer.getBytes(UTF_8)), new PrintedItemLabel("", owner.code()))
                 .status();
     }
 }

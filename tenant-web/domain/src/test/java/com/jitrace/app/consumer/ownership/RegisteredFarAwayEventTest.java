@@ -24,7 +24,7 @@ import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -36,12 +36,14 @@ class RegisteredFarAwayEventTest {
     void aParcelWithinTheTerritoryOrCountryAndANearPlaceAbroadNeedNoExplanation() {
         assertThat(List.of("CN-SC", "CN-HL", "JP-13", "VN-02"))
                 .allSatisfy(place -> assertThat(registered(place, false)).isEmpty());
-        assertThat(registered("DE-HH", false).map(RegisteredFarAwayEvent::partner)).contains("dealer");
+        assertThat(registered("DE-HH", false).map(RegisteredFarAwayEvent::partner))
+                .contains("dealer");
     }
 
     @Test
     void missingGoodsAreReportedWhereverTheyAreRegistered() {
-        assertThat(registered("CN-YN", true).map(RegisteredFarAwayEvent::missing)).contains(true);
+        assertThat(registered("CN-YN", true).map(RegisteredFarAwayEvent::missing))
+                .contains(true);
     }
 
     private static Optional<RegisteredFarAwayEvent> registered(String place, boolean missing) {
@@ -61,7 +63,7 @@ class RegisteredFarAwayEventTest {
                 .authorise(
                         party,
                         new AuthorisationService.Scope(
-                                Set.of(Act.RECEIVE, Act.SELL),
+                                Set.of(AuthorisedAct.RECEIVE, AuthorisedAct.SELL),
                                 Set.of(BAGS.product()),
                                 Set.of("DE-HH"),
                                 now,

@@ -6,11 +6,11 @@ import com.jitrace.app.goods.code.HiddenCodes;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
-import com.jitrace.chain.entry.Claim;
-import com.jitrace.chain.entry.OwnersWord;
-import com.jitrace.chain.entry.Transfer;
+import com.jitrace.chain.entry.OwnerClaimStatement;
+import com.jitrace.chain.entry.OwnerSignedStatement;
+import com.jitrace.chain.entry.OwnerTransferStatement;
+import com.jitrace.chain.merkle.DomainSeparationTag;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.Tag;
 import com.jitrace.chain.signing.SecretKey;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -98,18 +98,20 @@ public record TestOwner(String code, SecretKey secret) {
                         item,
                         hiddenCode,
                         key(),
-                        sign(Tag.CLAIM.before(Claim.signed(item.chain(), item.name(), key(), item.sequence()))),
+                        sign(DomainSeparationTag.CLAIM.before(
+                                OwnerClaimStatement.signed(item.chain(), item.name(), key(), item.sequence()))),
                         Optional.of(new PurchaseDetails(region, city, LocalDate.now(APPLICATION.clock()))));
     }
 
-    public OwnerRequestResult<Long> say(OwnersWord.Kind kind) {
+    public OwnerRequestResult<Long> say(OwnerSignedStatement.Kind kind) {
         OwnableItem item = item();
         return APPLICATION
                 .the(ItemFlagService.class)
                 .flag(
                         item,
                         kind,
-                        sign(Tag.OWNER.before(OwnersWord.signed(item.chain(), kind, item.name(), item.sequence()))));
+                        sign(DomainSeparationTag.OWNER.before(
+                                OwnerSignedStatement.signed(item.chain(), kind, item.name(), item.sequence()))));
     }
 
     public OwnerRequest request(String act, String subject) {
@@ -125,7 +127,7 @@ public record TestOwner(String code, SecretKey secret) {
     }
 
     /** An invitation with all its signatures; the server has seen none of them. */
-    record Deal(OwnerRequest request, Transfer transfer) {
+    record Deal(OwnerRequest request, OwnerTransferStatement transfer) {
         String invite() {
             return request.subject();
         }
@@ -141,20 +143,20 @@ public record TestOwner(String code, SecretKey secret) {
     Deal deal(TestOwner invite, TestOwner taker) {
         OwnableItem item = item();
         OwnerRequest request = request("offer", invite.key());
-        byte[] offer = Tag.OFFER.before(
-                Transfer.Offer.signed(item.chain(), invite.key(), item.name(), request.notAfter(), item.sequence()));
-        byte[] accept = Tag.ACCEPT.before(Transfer.Accept.signed(
+        byte[] offer = DomainSeparationTag.OFFER.before(OwnerTransferStatement.Offer.signed(
+                item.chain(), invite.key(), item.name(), request.notAfter(), item.sequence()));
+        byte[] accept = DomainSeparationTag.ACCEPT.before(OwnerTransferStatement.Accept.signed(
                 item.name(), taker.key(), Hash.over(offer).hex()));
         return new Deal(
                 request,
-                new Transfer(
+                new OwnerTransferStatement(
                         item.name(),
                         taker.key(),
-                        new Transfer.Offer(invite.key(), request.notAfter(), sign(offer)),
-                        new Transfer.Accept(invite.sign(accept), taker.sign(accept))));
+                        new OwnerTransferStatement.Offer(invite.key(), request.notAfter(), sign(offer)),
+                        new OwnerTransferStatement.Accept(invite.sign(accept), taker.sign(accept))));
     }
 
-    public Transfer presentTo(TestOwner taker) {
+    public OwnerTransferStatement presentTo(TestOwner taker) {
         Deal deal = deal(another(), taker);
         done(HANDING.invite(item(), deal.request(), deal.transfer().offer().sig()));
         done(HANDING.accept(item(), deal.invite(), deal.acceptance()));

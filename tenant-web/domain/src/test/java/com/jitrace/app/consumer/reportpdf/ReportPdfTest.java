@@ -20,7 +20,7 @@ import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.pdf.PdfDocument;
 import com.jitrace.app.text.Language;
-import com.jitrace.chain.epoch.Succession;
+import com.jitrace.chain.epoch.ValidatorSuccession;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
@@ -315,7 +315,7 @@ class ReportPdfTest {
         return new ReportedVerdict(
                 language.tag(),
                 StoredVerdictTexts.toKeep(verdict, language),
-                VerdictBundle.of(SomeReports.SUBJECT.gtin(), genesis, Succession.NONE.canonical(), answer));
+                VerdictBundle.of(SomeReports.SUBJECT.gtin(), genesis, ValidatorSuccession.NONE.canonical(), answer));
     }
 
     private static byte[] bottle(int width, int height) throws IOException {

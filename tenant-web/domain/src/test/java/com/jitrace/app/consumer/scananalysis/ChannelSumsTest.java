@@ -99,7 +99,10 @@ class ChannelSumsTest {
         Sql old = Sql.of(
                 "SELECT COUNT(*) FROM channel_sum WHERE first_day < ?", today() - CheckBulkWriteRepository.KEPT_DAYS);
         store(List.of(check(
-                1, today() - CheckBulkWriteRepository.KEPT_DAYS - 1, new CheckCountIncrement.Reader("IT-25"), "IT-25")));
+                1,
+                today() - CheckBulkWriteRepository.KEPT_DAYS - 1,
+                new CheckCountIncrement.Reader("IT-25"),
+                "IT-25")));
         assertThat(DATABASES.read(brand.id(), old::number)).isPositive();
 
         store(List.of(check(1, today(), new CheckCountIncrement.Reader("FR-GES"), "FR-GES")));
@@ -161,7 +164,8 @@ class ChannelSumsTest {
                                     named,
                                     later(
                                             named,
-                                            new CheckCountIncrement.Corrected(AreaHierarchy.region(other), named.location()),
+                                            new CheckCountIncrement.Corrected(
+                                                    AreaHierarchy.region(other), named.location()),
                                             other));
                     });
         }

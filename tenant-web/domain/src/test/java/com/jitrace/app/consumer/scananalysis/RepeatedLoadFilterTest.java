@@ -21,7 +21,8 @@ class RepeatedLoadFilterTest {
     void aDeviceIsOneCheckADay() {
         assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.NONE)).contains(new CheckCountIncrement.Reader(""));
         assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.NONE)).isEmpty();
-        assertThat(devices.visit(DAY + 1, ITEM, PHONE, CheckLocation.NONE)).contains(new CheckCountIncrement.Reader(""));
+        assertThat(devices.visit(DAY + 1, ITEM, PHONE, CheckLocation.NONE))
+                .contains(new CheckCountIncrement.Reader(""));
     }
 
     @Test
@@ -59,7 +60,8 @@ class RepeatedLoadFilterTest {
         CheckLocation province = CheckLocation.named("CN-GD");
         CheckLocation position = CheckLocation.located(List.of("CN-3506"));
         assertThat(devices.visit(DAY, ITEM, PHONE, province)).contains(new CheckCountIncrement.Reader("CN-GD"));
-        assertThat(devices.visit(DAY, ITEM, PHONE, position)).contains(new CheckCountIncrement.Corrected("CN-FJ", province));
+        assertThat(devices.visit(DAY, ITEM, PHONE, position))
+                .contains(new CheckCountIncrement.Corrected("CN-FJ", province));
         assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.named("CN-4405")))
                 .contains(new CheckCountIncrement.Corrected("CN-GD", position));
         assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.named("CN-4403")))
@@ -85,6 +87,7 @@ class RepeatedLoadFilterTest {
                 .flatMap(Optional::stream)
                 .toList();
 
-        assertThat(counted).containsExactly(new CheckCountIncrement.Reader("DE-HH"), new CheckCountIncrement.Reader(""));
+        assertThat(counted)
+                .containsExactly(new CheckCountIncrement.Reader("DE-HH"), new CheckCountIncrement.Reader(""));
     }
 }

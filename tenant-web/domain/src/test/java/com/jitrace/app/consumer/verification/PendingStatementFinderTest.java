@@ -2,17 +2,17 @@ package com.jitrace.app.consumer.verification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Pack;
-import com.jitrace.chain.entry.Packing;
-import com.jitrace.chain.entry.Place;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Recall;
-import com.jitrace.chain.entry.Receive;
-import com.jitrace.chain.entry.Release;
-import com.jitrace.chain.entry.Scope;
-import com.jitrace.chain.entry.Sell;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.EventPlace;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackingStatement;
+import com.jitrace.chain.entry.RecallScope;
+import com.jitrace.chain.entry.RecallStatement;
+import com.jitrace.chain.entry.ReceiveStatement;
+import com.jitrace.chain.entry.ReleaseStatement;
+import com.jitrace.chain.entry.SellStatement;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,40 +29,45 @@ class PendingStatementFinderTest {
     @Test
     void itemsAreMeantByTheirNames() {
         assertThat(item.among(List.of(
-                        new Release(Goods.items("7F3KQ", Ranges.of(0, 99)), Optional.empty(), Details.none()),
-                        new Sell(
-                                Goods.items("7F3KQ", Ranges.of(13, 99)),
-                                Details.none().withPlace(Place.of("DE-HH"))),
-                        new Sell(
-                                Goods.items("7F3KR", Ranges.of(0, 99)),
-                                Details.none().withPlace(Place.of("DE-HH"))))))
+                        new ReleaseStatement(
+                                EventGoods.items("7F3KQ", IndexRanges.of(0, 99)),
+                                Optional.empty(),
+                                EventDetails.none()),
+                        new SellStatement(
+                                EventGoods.items("7F3KQ", IndexRanges.of(13, 99)),
+                                EventDetails.none().withPlace(EventPlace.of("DE-HH"))),
+                        new SellStatement(
+                                EventGoods.items("7F3KR", IndexRanges.of(0, 99)),
+                                EventDetails.none().withPlace(EventPlace.of("DE-HH"))))))
                 .containsExactly("release");
     }
 
     @Test
     void aUnitMeansWhatIsInIt() {
         assertThat(item.among(List.of(
-                        new Receive(Goods.unit(UNIT), Details.none()),
-                        new Receive(Goods.unit("d".repeat(32)), Details.none()))))
+                        new ReceiveStatement(EventGoods.unit(UNIT), EventDetails.none()),
+                        new ReceiveStatement(EventGoods.unit("d".repeat(32)), EventDetails.none()))))
                 .containsExactly("receive");
-        assertThat(item.among(List.of(new Pack("e".repeat(32), Packing.Contents.of(UNIT), Details.none()))))
+        assertThat(item.among(List.of(
+                        new PackStatement("e".repeat(32), PackingStatement.Contents.of(UNIT), EventDetails.none()))))
                 .containsExactly("pack");
     }
 
     @Test
     void aRecallMeansEverythingInItsScope() {
-        for (Scope scope : List.of(
-                new Scope.OfProduct(PRODUCT),
-                new Scope.OfBatch("7F3KQ"),
-                new Scope.OfLot(LOT),
-                new Scope.OfUnit(UNIT))) {
-            assertThat(item.among(List.of(new Recall(scope, Optional.empty(), Optional.empty()))))
+        for (RecallScope scope : List.of(
+                new RecallScope.OfProduct(PRODUCT),
+                new RecallScope.OfBatch("7F3KQ"),
+                new RecallScope.OfLot(LOT),
+                new RecallScope.OfUnit(UNIT))) {
+            assertThat(item.among(List.of(new RecallStatement(scope, Optional.empty(), Optional.empty()))))
                     .as(scope.toString())
                     .containsExactly("recall");
         }
         assertThat(item.among(List.of(
-                        new Recall(new Scope.OfBatch("7F3KR"), Optional.empty(), Optional.empty()),
-                        new Recall(new Scope.OfProduct("f".repeat(32)), Optional.empty(), Optional.empty()))))
+                        new RecallStatement(new RecallScope.OfBatch("7F3KR"), Optional.empty(), Optional.empty()),
+                        new RecallStatement(
+                                new RecallScope.OfProduct("f".repeat(32)), Optional.empty(), Optional.empty()))))
                 .isEmpty();
     }
 }

@@ -175,8 +175,8 @@ class VerdictRulesTest {
             SuspicionLevel level, int secondClaims, CodeCopyMark mark, VerdictState state, String reason) {
         SuspicionScore score =
                 new SuspicionScore(WORN.score().points(), SuspicionScore.ZERO.day(), List.of(), 2, secondClaims, level);
-        history =
-                new CheckHistory(12, List.of(), "2026-10", WORN.sinceSale(), score, mark, 0, SourceNetworkCheckCounts.NONE);
+        history = new CheckHistory(
+                12, List.of(), "2026-10", WORN.sinceSale(), score, mark, 0, SourceNetworkCheckCounts.NONE);
 
         assertThat(judge("FR-GES").state()).isEqualTo(state);
         assertThat(said("FR-GES", Question.HISTORY)).isEqualTo(reason);
@@ -215,7 +215,14 @@ class VerdictRulesTest {
 
     private static CheckHistory checked(int times, CodeCopyMark mark) {
         return new CheckHistory(
-                times, List.of(), "2026-10", WORN.sinceSale(), SuspicionScore.ZERO, mark, 0, SourceNetworkCheckCounts.NONE);
+                times,
+                List.of(),
+                "2026-10",
+                WORN.sinceSale(),
+                SuspicionScore.ZERO,
+                mark,
+                0,
+                SourceNetworkCheckCounts.NONE);
     }
 
     private void heldIn(String territory) {

@@ -27,8 +27,9 @@ class VerdictServiceTest {
 
     @BeforeAll
     static void sellThree() {
-        TestChannel.certified(BOTTLES.asBrand(() ->
-                APPLICATION.the(MovementService.class).record(new SellGoodsCommand(BOTTLES.items(0, 2), TestChannel.LYON))));
+        TestChannel.certified(BOTTLES.asBrand(() -> APPLICATION
+                .the(MovementService.class)
+                .record(new SellGoodsCommand(BOTTLES.items(0, 2), TestChannel.LYON))));
     }
 
     @Test

@@ -31,7 +31,8 @@ class ChatCredentialsTest {
 
     @Test
     void slackFormatsNothingAndTeamsOpensTheLink() {
-        assertThat(ChatServiceKind.SLACK.body(MESSAGE).build().getBoolean("mrkdwn")).isFalse();
+        assertThat(ChatServiceKind.SLACK.body(MESSAGE).build().getBoolean("mrkdwn"))
+                .isFalse();
         assertThat(ChatServiceKind.TEAMS.body(MESSAGE).build().toString())
                 .contains("\"selectAction\":{\"type\":\"Action.OpenUrl\",\"url\":\"https://trace.example/console/\"}");
     }
@@ -50,7 +51,8 @@ class ChatCredentialsTest {
                 "{\"errcode\":0"
             })
     void onlyTheCodeZeroIsASuccess(String body) {
-        assertThat(ChatServiceKind.WECOM.refuses(new OutboundResponse(200, Map.of(), body.getBytes(StandardCharsets.UTF_8))))
+        assertThat(ChatServiceKind.WECOM.refuses(
+                        new OutboundResponse(200, Map.of(), body.getBytes(StandardCharsets.UTF_8))))
                 .isTrue();
     }
 

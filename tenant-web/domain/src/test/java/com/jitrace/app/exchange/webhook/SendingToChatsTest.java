@@ -166,7 +166,9 @@ class SendingToChatsTest {
             APPLICATION
                     .the(EventPublisher.class)
                     .publish(new NoticeReceivedEvent("a".repeat(32), "Kugel", "L9", FaultSeverity.CRITICAL));
-            APPLICATION.the(EventPublisher.class).publish(new NoticeReceivedEvent("b".repeat(32), "Kugel", "L10", null));
+            APPLICATION
+                    .the(EventPublisher.class)
+                    .publish(new NoticeReceivedEvent("b".repeat(32), "Kugel", "L10", null));
             return true;
         });
         APPLICATION.deliverEvents();

@@ -110,7 +110,9 @@ final class TestChat implements AutoCloseable {
 
     private Answer show(JsonObject body, String address) {
         if (format.signs() && !isSigned(body, address)) {
-            return format == ChatServiceKind.DINGTALK ? coded(310_000, "sign not match") : coded(19_021, "sign match fail");
+            return format == ChatServiceKind.DINGTALK
+                    ? coded(310_000, "sign not match")
+                    : coded(19_021, "sign match fail");
         }
         String text = switch (format) {
             case SLACK -> body.getString("text");

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.code;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.LogTree;
+import com.jitrace.chain.merkle.MerkleLogTree;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,13 +14,14 @@ class CommitmentTreeTest {
     void rootAndPathsAreThoseOfTheWholeTree(int count) {
         CommitmentTree tree = CommitmentTree.over(count, CommitmentTreeTest::commitment);
         assertThat(tree.root())
-                .isEqualTo(LogTree.root(IntStream.range(0, count)
+                .isEqualTo(MerkleLogTree.root(IntStream.range(0, count)
                         .mapToObj(CommitmentTreeTest::commitment)
                         .toList()));
         CommitmentTree stored = CommitmentTree.read(count, tree.stored());
         for (int i = 0; i < count; i++) {
-            Hash leaf = LogTree.leafHash(commitment(i));
-            assertThat(LogTree.includes(tree.root(), count, i, leaf, stored.path(i, CommitmentTreeTest::commitment)))
+            Hash leaf = MerkleLogTree.leafHash(commitment(i));
+            assertThat(MerkleLogTree.includes(
+                            tree.root(), count, i, leaf, stored.path(i, CommitmentTreeTest::commitment)))
                     .isTrue();
         }
     }

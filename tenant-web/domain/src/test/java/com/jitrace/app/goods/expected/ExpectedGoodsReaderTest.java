@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.IndexRanges;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ class ExpectedGoodsReaderTest {
         TestChannel.certified(channel.asBrand(() -> movementService.record(
                 new PackGoodsCommand(channel.items(0, 9), Optional.empty(), Optional.empty(), Optional.empty()))));
         channel.asBrand(() -> movementService.record(new SellGoodsCommand(channel.items(0, 0), TestChannel.LYON)));
-        List<BatchItems> rest = List.of(new BatchItems(channel.ref(), Ranges.of(1, 9)));
+        List<BatchItems> rest = List.of(new BatchItems(channel.ref(), IndexRanges.of(1, 9)));
         ExpectedGoodsReader.Wanted wanted = new ExpectedGoodsReader.Wanted(rest, List.of(), true);
 
         PendingGoodsState goods = application

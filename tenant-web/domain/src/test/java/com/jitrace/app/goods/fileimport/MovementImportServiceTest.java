@@ -30,7 +30,7 @@ import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.text.Texts;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -198,15 +198,15 @@ class MovementImportServiceTest {
                     .authorise(
                             north.party(wine.brand()),
                             new AuthorisationService.Scope(
-                                    Set.of(Act.RECEIVE),
+                                    Set.of(AuthorisedAct.RECEIVE),
                                     Set.of("*"),
                                     Set.of(country),
                                     now,
                                     now + Duration.ofDays(1).toMillis())));
         }
         APPLICATION.settle();
-        TestChannel.certified(wine.asBrand(() ->
-                movementService.record(new ShipGoodsCommand(wine.items(0, 1), north.party(wine.brand()), Optional.empty()))));
+        TestChannel.certified(wine.asBrand(() -> movementService.record(
+                new ShipGoodsCommand(wine.items(0, 1), north.party(wine.brand()), Optional.empty()))));
 
         ImportResult.Preview run = north.as(
                 Role.DISTRIBUTOR,

@@ -52,8 +52,8 @@ class TillExportsTest {
         long sold = APPLICATION.clock().millis() - Duration.ofHours(2).toMillis();
         String first = "code,region,time\n" + wine.code(0) + ",DE-HH," + Instant.ofEpochMilli(sold) + "\n";
         commit(read("sell", first));
-        TestChannel.certified(wine.asBrand(
-                () -> movementService.record(new ReturnGoodsCommand(wine.items(0, 0), Optional.of(TestChannel.HAMBURG)))));
+        TestChannel.certified(wine.asBrand(() ->
+                movementService.record(new ReturnGoodsCommand(wine.items(0, 0), Optional.of(TestChannel.HAMBURG)))));
 
         ImportResult.Preview cumulative = read("sell", first + wine.code(1) + ",DE-HH," + Instant.ofEpochMilli(sold));
         assertThat(cumulative.check().faults())
@@ -73,8 +73,8 @@ class TillExportsTest {
     void aFileThatWasRecordedSaysSoWhenItsGoodsHaveComeBack() {
         String file = "code,region\n" + wine.code(0) + ",DE-HH\n";
         ImportResult.Receipt first = commit(read("sell", file));
-        TestChannel.certified(wine.asBrand(
-                () -> movementService.record(new ReturnGoodsCommand(wine.items(0, 0), Optional.of(TestChannel.HAMBURG)))));
+        TestChannel.certified(wine.asBrand(() ->
+                movementService.record(new ReturnGoodsCommand(wine.items(0, 0), Optional.of(TestChannel.HAMBURG)))));
 
         ImportResult.Preview again = read("sell", file);
 

@@ -2,8 +2,8 @@ package com.jitrace.app.goods.media;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.limit.ReadMemoryBudget;
 import com.jitrace.app.limit.MemoryWorkSlots;
+import com.jitrace.app.limit.ReadMemoryBudget;
 import com.jitrace.app.testing.FullSlots;
 import com.jitrace.rules.WorstPictures;
 import com.sun.management.ThreadMXBean;

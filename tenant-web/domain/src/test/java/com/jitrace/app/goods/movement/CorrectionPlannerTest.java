@@ -42,7 +42,8 @@ class CorrectionPlannerTest {
     @Test
     void aCaseIsTakenBackUntilItIsReceived() {
         record(new PackGoodsCommand(wine.items(0, 5), Optional.empty(), Optional.empty(), Optional.empty()));
-        assertThat(((RecordingResult.Waiting) record(new CorrectRecordCommand(ship(wine.items(0, 5)), Optional.empty())))
+        assertThat(((RecordingResult.Waiting)
+                                record(new CorrectRecordCommand(ship(wine.items(0, 5)), Optional.empty())))
                         .items())
                 .isEqualTo(6);
 

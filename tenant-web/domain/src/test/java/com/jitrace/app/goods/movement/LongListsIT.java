@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.code.CodeRevealService;
 import com.jitrace.app.goods.movement.command.ReleaseRangeCommand;
-import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.movement.step.MovementStep;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;

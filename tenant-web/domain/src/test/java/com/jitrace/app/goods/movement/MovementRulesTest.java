@@ -38,7 +38,7 @@ import com.jitrace.app.testing.TestRule;
 import com.jitrace.app.testing.TestWorks;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.chain.entry.Stock;
+import com.jitrace.chain.entry.CountedPartsStatement;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -112,10 +112,11 @@ class MovementRulesTest {
     @Test
     void itRefusesACorrection() {
         TestChannel wine = TestChannel.of("Corrected wine");
-        RecordingResult sale = wine.asBrand(() -> MOVEMENTS.record(new SellGoodsCommand(wine.items(0, 1), TestChannel.LYON)));
+        RecordingResult sale =
+                wine.asBrand(() -> MOVEMENTS.record(new SellGoodsCommand(wine.items(0, 1), TestChannel.LYON)));
         TestChannel.certified(sale);
-        CorrectRecordCommand correction =
-                new CorrectRecordCommand(((RecordingResult.Waiting) sale).outboxIds().getFirst(), Optional.empty());
+        CorrectRecordCommand correction = new CorrectRecordCommand(
+                ((RecordingResult.Waiting) sale).outboxIds().getFirst(), Optional.empty());
         Supplier<RecordingResult> correct = () -> wine.asBrand(() -> MOVEMENTS.record(correction));
 
         assertThat(refused(wine.brand(), "CORRECTION correct [2]", correct)).isEqualTo(NOT_RECORDED);
@@ -225,7 +226,7 @@ class MovementRulesTest {
         WORKS.settle();
         AssemblyService.Scanned bench =
                 new AssemblyService.Scanned(code, List.of(), List.of(new AssemblyRecorder.Amount("L-7", 2)));
-        AssemblyRecorder.Flow made = new AssemblyRecorder.Flow(Stock.Flow.IN, 10, Optional.empty());
+        AssemblyRecorder.Flow made = new AssemblyRecorder.Flow(CountedPartsStatement.Flow.IN, 10, Optional.empty());
         String bolt = WORKS.maker.product("Bolt");
 
         atBench("assemble [1, 2]", assemblyService -> assemblyService.assemble(bench, true, PLACE));

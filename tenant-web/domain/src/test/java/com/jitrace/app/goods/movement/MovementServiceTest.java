@@ -32,8 +32,8 @@ class MovementServiceTest {
     void eachCommandNeedsItsOwnRoles() {
         TestChannel wine = TestChannel.of("Unreleased wine");
 
-        assertThatThrownBy(() ->
-                        wine.asShop(() -> MOVEMENTS.record(new ReleaseGoodsCommand(wine.items(60, 61), Optional.empty()))))
+        assertThatThrownBy(() -> wine.asShop(
+                        () -> MOVEMENTS.record(new ReleaseGoodsCommand(wine.items(60, 61), Optional.empty()))))
                 .isInstanceOf(AccessDeniedException.class);
     }
 }

@@ -33,7 +33,7 @@ import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestRule;
 import com.jitrace.app.testing.WaitingThreads;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.IndexRanges;
 import jakarta.persistence.PersistenceException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -261,7 +261,7 @@ class SaleBatcherTest {
     @Test
     void pendingSalesBetweenTheItemsOfAGroupAreNotRead() {
         sell(sale(0), sale(20), sale(21));
-        BatchItems ends = new BatchItems(channel.ref(), Ranges.ofIndices(new int[] {0, 49}));
+        BatchItems ends = new BatchItems(channel.ref(), IndexRanges.ofIndices(new int[] {0, 49}));
 
         List<Outbox.OnTheWay> pending = DATABASES.readOnly(
                 channel.shop().id(), () -> APPLICATION.the(Outbox.class).onTheirWay(List.of(ends), 10));

@@ -6,8 +6,8 @@ import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.movement.command.PackGoodsCommand;
 import com.jitrace.app.goods.movement.command.ReleaseAndPackCommand;
-import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.movement.step.MovementStep;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
@@ -168,9 +168,14 @@ class StepListsTest {
                 item -> Sscc.withCheck("3401234589%07d".formatted(item)).value();
         List<MovementStep> steps = Stream.<IntFunction<MovementStep>>of(
                         item -> new MovementStep(
-                                item, StepAction.Release.of(TestChannel.LOT, LotDates.NONE), wine.items(item, item), LYON),
-                        item -> new MovementStep(item, StepAction.Pack.into(box.apply(item)), wine.items(item, item), LYON),
-                        item -> new MovementStep(item, new StepAction.Sell(), GoodsSelection.Found.ofUnit(box.apply(item)), LYON))
+                                item,
+                                StepAction.Release.of(TestChannel.LOT, LotDates.NONE),
+                                wine.items(item, item),
+                                LYON),
+                        item -> new MovementStep(
+                                item, StepAction.Pack.into(box.apply(item)), wine.items(item, item), LYON),
+                        item -> new MovementStep(
+                                item, new StepAction.Sell(), GoodsSelection.Found.ofUnit(box.apply(item)), LYON))
                 .flatMap(step -> IntStream.range(first, end).mapToObj(step))
                 .toList();
         long statements = APPLICATION

@@ -3,11 +3,11 @@ package com.jitrace.app.goods.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.outcome.RefusedRecordService.Finding;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Return;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.ReturnStatement;
+import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 class RefusedRecordServiceTest {
     private static final String ID = "c".repeat(32);
     private static final List<Statement> STATEMENTS = List.of(
-            new Ship(Goods.items("T2B75", Ranges.of(12, 59)), ID, Details.none()),
-            new Return(Goods.items("T2B75", Ranges.of(7, 7)), Details.none()),
-            new Ship(Goods.unit(ID), ID, Details.none()));
+            new ShipStatement(EventGoods.items("T2B75", IndexRanges.of(12, 59)), ID, EventDetails.none()),
+            new ReturnStatement(EventGoods.items("T2B75", IndexRanges.of(7, 7)), EventDetails.none()),
+            new ShipStatement(EventGoods.unit(ID), ID, EventDetails.none()));
 
     @Test
     void theGoodsOfTheRefusedEntryAreNamedWithWhatWasFound() {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.EventGoods;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -19,10 +19,10 @@ class ItemRangesTest {
                         .toList()));
         assertThat(ItemRanges.parse("7F3KQ", ItemRanges.text(items)).stretches())
                 .isEqualTo(items.stretches());
-        List<Goods.Loose> entries = ItemRanges.portions(items).stream()
-                .map(portion -> new Goods.Loose(portion.items()))
+        List<EventGoods.Loose> entries = ItemRanges.portions(items).stream()
+                .map(portion -> new EventGoods.Loose(portion.items()))
                 .toList();
-        assertThat(entries.stream().mapToLong(Goods::touches).sum()).isEqualTo(items.count());
+        assertThat(entries.stream().mapToLong(EventGoods::touches).sum()).isEqualTo(items.count());
         assertThat(ItemSet.ofItems(entries.stream()
                                 .flatMap(entry -> entry.items().stream())
                                 .toList())

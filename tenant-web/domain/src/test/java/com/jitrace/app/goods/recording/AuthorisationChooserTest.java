@@ -3,7 +3,7 @@ package com.jitrace.app.goods.recording;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class AuthorisationChooserTest {
     private static final AuthorisationChooser.RequiredScope SALE =
-            new AuthorisationChooser.RequiredScope(Act.SELL, Set.of("p"), PlaceInput.read("DE-HH", ""), 100);
+            new AuthorisationChooser.RequiredScope(AuthorisedAct.SELL, Set.of("p"), PlaceInput.read("DE-HH", ""), 100);
 
     @Test
     void theAuthorisationThatFitsIsChosen() {

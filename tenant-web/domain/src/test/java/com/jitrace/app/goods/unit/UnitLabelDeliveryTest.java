@@ -26,8 +26,8 @@ class UnitLabelDeliveryTest {
         wine.asBrand(() -> movementService.record(
                 new PackGoodsCommand(wine.items(0, 5), Optional.empty(), Optional.of(SSCC), Optional.empty())));
         APPLICATION.settle();
-        wine.asBrand(() -> movementService.record(
-                new ShipGoodsCommand(new GoodsSelection.OfUnit(SSCC), wine.shop().party(wine.brand()), Optional.empty())));
+        wine.asBrand(() -> movementService.record(new ShipGoodsCommand(
+                new GoodsSelection.OfUnit(SSCC), wine.shop().party(wine.brand()), Optional.empty())));
         // what a crash right after the commit leaves
         databases.of(wine.shop().id(), session -> {
             Sql.of("DELETE FROM unit_label WHERE sscc = ?", SSCC).execute(session);

@@ -92,9 +92,11 @@ class MonthlyReportTest {
         CHANNEL.receive(CHANNEL.items(0, 29));
         CHANNEL.sell(CHANNEL.items(0, 3));
         record(new SellGoodsCommand(CHANNEL.items(40, 49), TestChannel.LYON));
-        record(new CorrectRecordCommand(record(new SellGoodsCommand(CHANNEL.items(50, 51), TestChannel.LYON)), Optional.empty()));
         record(new CorrectRecordCommand(
-                record(new ShipGoodsCommand(CHANNEL.items(30, 34), CHANNEL.shop().party(CHANNEL.brand()), Optional.empty())),
+                record(new SellGoodsCommand(CHANNEL.items(50, 51), TestChannel.LYON)), Optional.empty()));
+        record(new CorrectRecordCommand(
+                record(new ShipGoodsCommand(
+                        CHANNEL.items(30, 34), CHANNEL.shop().party(CHANNEL.brand()), Optional.empty())),
                 Optional.empty()));
         // a check of a past day counts at that day's end, when the next month has begun in Shanghai
         LocalDate eve = MONTH.atDay(1).minusDays(1);

@@ -106,8 +106,9 @@ class GoodsListQueriesTest {
 
     @Test
     void anOrderNamesItsLastItemsThatAreNotReleased() {
-        TestChannel.certified(wine.asBrand(() ->
-                APPLICATION.the(MovementService.class).record(new ReleaseGoodsCommand(wine.items(65, 79), Optional.empty()))));
+        TestChannel.certified(wine.asBrand(() -> APPLICATION
+                .the(MovementService.class)
+                .record(new ReleaseGoodsCommand(wine.items(65, 79), Optional.empty()))));
 
         assertThat(wine.asBrand(APPLICATION.the(ProductListQueries.class)::unreleased))
                 .containsEntry(wine.ref(), new ProductListQueries.Unreleased(80, 99, 5));

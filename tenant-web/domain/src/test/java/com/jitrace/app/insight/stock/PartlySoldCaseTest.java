@@ -32,7 +32,8 @@ class PartlySoldCaseTest {
     static void sellFromACase() {
         TestChannel.certified(WINE.asBrand(() -> APPLICATION
                 .the(MovementService.class)
-                .record(new PackGoodsCommand(WINE.items(0, 11), Optional.empty(), Optional.empty(), Optional.empty()))));
+                .record(new PackGoodsCommand(
+                        WINE.items(0, 11), Optional.empty(), Optional.empty(), Optional.empty()))));
         GoodsSelection box = new GoodsSelection.OfUnit(APPLICATION
                 .the(Databases.class)
                 .readOnly(

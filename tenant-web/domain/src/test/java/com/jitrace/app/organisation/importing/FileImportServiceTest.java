@@ -82,8 +82,9 @@ class FileImportServiceTest {
     void aJobWhoseGoodsHaveMovedLeavesItsFileOpen() {
         String id = sales(wine.code(1) + ",DE-HH\n" + wine.code(2) + ",DE-HH");
         String job = commitByJob(id, false).job();
-        wine.asBrand(() ->
-                APPLICATION.the(MovementService.class).record(new SellGoodsCommand(wine.items(1, 1), TestChannel.HAMBURG)));
+        wine.asBrand(() -> APPLICATION
+                .the(MovementService.class)
+                .record(new SellGoodsCommand(wine.items(1, 1), TestChannel.HAMBURG)));
         APPLICATION.settle();
 
         assertThat(asBrand(() -> APPLICATION.the(JobService.class).find(job))

@@ -22,7 +22,7 @@ import com.jitrace.app.organisation.tenancy.StartRefusedException;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.text.Language;
-import com.jitrace.launcher.home.Secrets;
+import com.jitrace.launcher.home.SecretFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,10 +73,10 @@ class MasterKeyRotationTest {
                                 MailRecipient.read("rekeyed@post.example", Language.ENGLISH)));
         byte[] own = APPLICATION.the(KeyEncryptionKey.class).bytes();
         Path key = Files.write(folder.resolve("kek"), own);
-        Path previous = Files.copy(key, Secrets.previousOf(key));
+        Path previous = Files.copy(key, SecretFiles.previousOf(key));
         assertThatThrownBy(() -> start(key, brand)).hasMessageContaining("run bin/jitrace replace-key");
 
-        Secrets.replaceKey(key);
+        SecretFiles.replaceKey(key);
         try {
             change(
                     "INSERT INTO provider_grant (account_id, sealed_token, vouched_at, asked_at) VALUES (?, 'damaged', 0, 0)",

@@ -4,8 +4,8 @@ import static com.jitrace.app.testing.TestPeople.PASSWORD;
 import static com.jitrace.app.testing.TestPeople.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.channel.inspection.SellerInspectionService;
 import com.jitrace.app.channel.inspection.SellerInspection;
+import com.jitrace.app.channel.inspection.SellerInspectionService;
 import com.jitrace.app.goods.code.CodeExportService;
 import com.jitrace.app.governance.AdmissionService;
 import com.jitrace.app.governance.ApplicantStatusService;

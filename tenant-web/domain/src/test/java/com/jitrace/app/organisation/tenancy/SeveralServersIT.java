@@ -10,12 +10,12 @@ import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.testing.SecondServer;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
-import com.jitrace.launcher.database.FurtherServer;
-import com.jitrace.launcher.database.Queries;
+import com.jitrace.launcher.database.AdditionalDatabaseServer;
+import com.jitrace.launcher.database.JdbcStatements;
+import com.jitrace.launcher.placement.DatabaseServerList;
+import com.jitrace.launcher.placement.InterruptedMoveRecovery;
+import com.jitrace.launcher.placement.MultiServerSnapshot;
 import com.jitrace.launcher.placement.PlacementCommands;
-import com.jitrace.launcher.placement.Servers;
-import com.jitrace.launcher.placement.Snapshot;
-import com.jitrace.launcher.placement.UnfinishedMoves;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -158,7 +158,7 @@ class SeveralServersIT {
                 }))
                 .isInstanceOf(Killed.class);
 
-        UnfinishedMoves.finishAbandoned(second.servers(), said::add);
+        InterruptedMoveRecovery.finishAbandoned(second.servers(), said::add);
 
         assertThat(server()).isEqualTo(expected);
         assertThat(count(brand.id())).isEqualTo(before);
@@ -195,7 +195,7 @@ class SeveralServersIT {
         } finally {
             second.startAgain();
         }
-        UnfinishedMoves.finishAbandoned(second.servers(), said::add);
+        InterruptedMoveRecovery.finishAbandoned(second.servers(), said::add);
 
         assertThat(server()).isEqualTo(1);
         assertOneCopy();
@@ -266,9 +266,10 @@ class SeveralServersIT {
         move(2);
         long before = count(brand.id());
         CompletableFuture<Void> writing;
-        try (Servers servers = second.servers()) {
-            Queries.execute(servers.connection(2), "START TRANSACTION");
-            Queries.execute(servers.connection(2), "SELECT id FROM " + FurtherServer.COMMIT_GATE + " FOR UPDATE");
+        try (DatabaseServerList servers = second.servers()) {
+            JdbcStatements.execute(servers.connection(2), "START TRANSACTION");
+            JdbcStatements.execute(
+                    servers.connection(2), "SELECT id FROM " + AdditionalDatabaseServer.COMMIT_GATE + " FOR UPDATE");
             writing = CompletableFuture.runAsync(() -> write(brand.id()));
             while (query(2, "SELECT id FROM information_schema.processlist WHERE info LIKE '%IN SHARE MODE'")
                     .isEmpty()) {
@@ -280,17 +281,18 @@ class SeveralServersIT {
     }
 
     private long leadInSnapshot() {
-        try (Servers servers = second.servers()) {
-            List<Snapshot.Part> parts = Snapshot.take(servers, said::add).parts();
+        try (DatabaseServerList servers = second.servers()) {
+            List<MultiServerSnapshot.Part> parts =
+                    MultiServerSnapshot.take(servers, said::add).parts();
             return countIn(parts.get(0), neighbour) - countIn(parts.get(1), brand.id());
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    private static long countIn(Snapshot.Part part, OrganisationId organisation) throws SQLException {
+    private static long countIn(MultiServerSnapshot.Part part, OrganisationId organisation) throws SQLException {
         assertThat(part.databases()).contains(organisation.databaseName());
-        return Queries.list(
+        return JdbcStatements.list(
                         part.connection(),
                         "SELECT bytes FROM " + organisation.databaseName() + ".media_space",
                         row -> row.getLong(1))
@@ -372,16 +374,16 @@ class SeveralServersIT {
     }
 
     private static List<String> query(int server, String query) {
-        try (Servers servers = second.servers()) {
-            return Queries.texts(servers.connection(server), query);
+        try (DatabaseServerList servers = second.servers()) {
+            return JdbcStatements.texts(servers.connection(server), query);
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }
     }
 
     private static void execute(int server, String sql) {
-        try (Servers servers = second.servers()) {
-            Queries.execute(servers.connection(server), sql);
+        try (DatabaseServerList servers = second.servers()) {
+            JdbcStatements.execute(servers.connection(server), sql);
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }

@@ -53,11 +53,15 @@ class UpgradeToEventLogTest {
         assertThat(databases.of(organisation, Sql.of("SELECT idem_key FROM idempotency")::texts))
                 .containsExactly("answered");
         databases.inTransaction(organisation, () -> {
-            APPLICATION.the(EventPublisher.class).publishBlock(77, List.of(new JobEndedEvent("old", "", "", false, "")));
+            APPLICATION
+                    .the(EventPublisher.class)
+                    .publishBlock(77, List.of(new JobEndedEvent("old", "", "", false, "")));
             return true;
         });
         List<StoredEvent> events = APPLICATION.the(EventLog.class).after(organisation, 0, Set.of(), 9);
-        assertThat(events).extracting(StoredEvent::type).containsExactly(DeliveryReportChangedEvent.TYPE, NoticeGivenEvent.TYPE);
+        assertThat(events)
+                .extracting(StoredEvent::type)
+                .containsExactly(DeliveryReportChangedEvent.TYPE, NoticeGivenEvent.TYPE);
         assertThat(events.getFirst().as(DeliveryReportChangedEvent.class))
                 .isEqualTo(new DeliveryReportChangedEvent("waiting", 7));
         assertThat(events.getLast().as(NoticeGivenEvent.class)).isEqualTo(new NoticeGivenEvent("waiting", "n", "t"));

@@ -21,8 +21,8 @@ import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.supply.recall.RecallService;
 import com.jitrace.app.supply.receiving.PartHoldService;
 import com.jitrace.app.testing.TestWorks;
-import com.jitrace.chain.entry.Scope;
-import com.jitrace.chain.entry.Stock;
+import com.jitrace.chain.entry.CountedPartsStatement;
+import com.jitrace.chain.entry.RecallScope;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -126,7 +126,7 @@ class AssemblyServiceTest {
                 billOfMaterialService -> billOfMaterialService.save(
                         brake, List.of(new BillOfMaterialView.Line(bolt, 2, TracingMode.LOT))));
         works.settle();
-        AssemblyRecorder.Flow made = new AssemblyRecorder.Flow(Stock.Flow.IN, 10, Optional.empty());
+        AssemblyRecorder.Flow made = new AssemblyRecorder.Flow(CountedPartsStatement.Flow.IN, 10, Optional.empty());
         works.recorded(
                 works.clerk(AssemblyService.class, assemblyService -> assemblyService.count(bolt, "L-7", made, PLACE)));
         assertThat(build(0, 2)).isEmpty();
@@ -156,7 +156,7 @@ class AssemblyServiceTest {
         RecallService.Asked asked = (RecallService.Asked) works.admin(
                 RecallService.class,
                 recallService -> recallService.ask(
-                        List.of(new Scope.OfBatch(batch)), new RecallNotice("It leaks", "Do not ride")));
+                        List.of(new RecallScope.OfBatch(batch)), new RecallNotice("It leaks", "Do not ride")));
         asSecond(() -> works.application.the(ApprovalService.class).decide(asked.approvalId(), true));
         works.settle();
     }

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
-import com.jitrace.chain.epoch.Succession;
+import com.jitrace.chain.epoch.ValidatorSuccession;
 import com.jitrace.chain.gateway.EntryProof;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.Opening;
+import com.jitrace.chain.merkle.SaltedOpening;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
 /** Checks the content of a dossier; the acceptance tests check it with {@code chain.jar verify} and a real chain. */
 class ItemDossierTest {
     private static final byte[] SHEET = ascii("{\"name\":\"Shaft\"}");
-    private static final Opening RECORD = new Opening(new byte[Opening.SALT_BYTES], ascii("{\"serial\":\"S-1\"}"));
+    private static final SaltedOpening RECORD =
+            new SaltedOpening(new byte[SaltedOpening.SALT_BYTES], ascii("{\"serial\":\"S-1\"}"));
 
     private static byte[] ascii(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
@@ -45,7 +46,7 @@ class ItemDossierTest {
         String hash = Hash.over(SHEET).hex();
         return new ItemDossier(
                 "7F3KQ/12",
-                new ItemDossier.Genesis("a".repeat(64), ascii("{}"), Succession.NONE),
+                new ItemDossier.Genesis("a".repeat(64), ascii("{}"), ValidatorSuccession.NONE),
                 List.of(entries),
                 List.of(RECORD),
                 new TreeMap<>(Map.of(hash, document)),
@@ -98,7 +99,7 @@ class ItemDossierTest {
                 .contains("\"index\":3,\"leaf\":\"{\\\"i\\\":0}\"")
                 .contains("\"index\":5");
         assertThat(new String(files.get("records.json"), StandardCharsets.UTF_8))
-                .contains("\"salt\":\"" + "00".repeat(Opening.SALT_BYTES) + "\"");
+                .contains("\"salt\":\"" + "00".repeat(SaltedOpening.SALT_BYTES) + "\"");
     }
 
     /** A product's video has up to 50 MB. */

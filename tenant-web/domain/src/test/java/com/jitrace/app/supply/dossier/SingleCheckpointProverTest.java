@@ -3,16 +3,16 @@ package com.jitrace.app.supply.dossier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.checkpoint.Genesis;
-import com.jitrace.chain.epoch.Succession;
+import com.jitrace.chain.epoch.ValidatorSuccession;
+import com.jitrace.chain.gateway.BatchOutcome;
+import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.gateway.ChainGateway;
+import com.jitrace.chain.gateway.ChainHead;
+import com.jitrace.chain.gateway.ChainStandstill;
 import com.jitrace.chain.gateway.EntryProof;
-import com.jitrace.chain.gateway.Head;
 import com.jitrace.chain.gateway.NetworkState;
-import com.jitrace.chain.gateway.Outcome;
-import com.jitrace.chain.gateway.Standstill;
 import com.jitrace.chain.gateway.StateProof;
-import com.jitrace.chain.gateway.Submission;
 import com.jitrace.chain.signing.SignedBatch;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,13 +56,13 @@ class SingleCheckpointProverTest {
         }
 
         @Override
-        public Head head() {
-            return new Head(1, size, 1, Optional.empty());
+        public ChainHead head() {
+            return new ChainHead(1, size, 1, Optional.empty());
         }
 
         @Override
-        public Succession succession() {
-            return Succession.NONE;
+        public ValidatorSuccession succession() {
+            return ValidatorSuccession.NONE;
         }
 
         @Override
@@ -71,17 +71,17 @@ class SingleCheckpointProverTest {
         }
 
         @Override
-        public Submission submit(SignedBatch batch) {
+        public BatchSubmissionResult submit(SignedBatch batch) {
             throw new AssertionError("nobody submits");
         }
 
         @Override
-        public Outcome outcome(String batchId) {
+        public BatchOutcome outcome(String batchId) {
             throw new AssertionError("nobody asks for that");
         }
 
         @Override
-        public Optional<Standstill> standstill() {
+        public Optional<ChainStandstill> standstill() {
             return Optional.empty();
         }
 

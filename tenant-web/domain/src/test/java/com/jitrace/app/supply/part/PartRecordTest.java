@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.merkle.Opening;
+import com.jitrace.chain.merkle.SaltedOpening;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ class PartRecordTest {
     }
 
     private static byte[] salt(int value) {
-        byte[] salt = new byte[Opening.SALT_BYTES];
+        byte[] salt = new byte[SaltedOpening.SALT_BYTES];
         Arrays.fill(salt, (byte) value);
         return salt;
     }
@@ -47,7 +47,7 @@ class PartRecordTest {
         PartRecord.Read others = PartRecord.read(committed.content(), Map.of());
         assertThat(others.record().measured().values()).containsOnlyKeys("length");
         assertThat(others.sealed()).containsOnlyKeys("hardness");
-        Opening seal = committed.seals().get(0).opening();
+        SaltedOpening seal = committed.seals().get(0).opening();
         PartRecord.Read ours = PartRecord.read(
                 committed.content(), Map.of(seal.commitment().hex(), CanonicalJson.parse(seal.canonicalValue())));
         assertThat(ours.record()).isEqualTo(RECORD);

@@ -31,7 +31,7 @@ import com.jitrace.app.supply.receiving.GateOverrideService;
 import com.jitrace.app.supply.receiving.PartHoldService;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestWorks;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -207,7 +207,7 @@ class PartOrderServiceTest {
                 authorisationService -> authorisationService.authorise(
                         party,
                         new AuthorisationService.Scope(
-                                Set.of(Act.RECEIVE, Act.SHIP),
+                                Set.of(AuthorisedAct.RECEIVE, AuthorisedAct.SHIP),
                                 Set.of("*"),
                                 Set.of("*"),
                                 now,
@@ -226,7 +226,8 @@ class PartOrderServiceTest {
                 MovementService.class,
                 movementService -> movementService.record(new ShipGoodsCommand(seal, party, TestWorks.PLACE))));
         for (MovementCommand step : List.of(
-                new ReceiveGoodsCommand(seal, TestWorks.PLACE), new ShipGoodsCommand(seal, works.makerParty, TestWorks.PLACE))) {
+                new ReceiveGoodsCommand(seal, TestWorks.PLACE),
+                new ShipGoodsCommand(seal, works.makerParty, TestWorks.PLACE))) {
             works.recorded(dealer.as(
                     Role.DISTRIBUTOR,
                     () -> works.application.the(MovementService.class).record(step)));

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.chain.entry.Limits;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.entry.RecallScope;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,20 +14,20 @@ import org.junit.jupiter.api.Test;
 class ContentRecallServiceTest {
     @Test
     void aLongStretchIsSeveralEntriesWithoutAGap() {
-        List<Scope> scopes =
-                ContentRecallService.scopes(List.of(stretch(5, 5), stretch(10, 9 + 2 * Limits.ENTRY_ITEMS_MAX)));
+        List<RecallScope> scopes =
+                ContentRecallService.scopes(List.of(stretch(5, 5), stretch(10, 9 + 2 * ChainLimits.ENTRY_ITEMS_MAX)));
         assertThat(scopes).hasSize(3);
         assertThat(ranges(scopes))
                 .containsExactly(
-                        "5,10-" + (8 + Limits.ENTRY_ITEMS_MAX),
-                        (9 + Limits.ENTRY_ITEMS_MAX) + "-" + (8 + 2 * Limits.ENTRY_ITEMS_MAX),
-                        String.valueOf(9 + 2 * Limits.ENTRY_ITEMS_MAX));
+                        "5,10-" + (8 + ChainLimits.ENTRY_ITEMS_MAX),
+                        (9 + ChainLimits.ENTRY_ITEMS_MAX) + "-" + (8 + 2 * ChainLimits.ENTRY_ITEMS_MAX),
+                        String.valueOf(9 + 2 * ChainLimits.ENTRY_ITEMS_MAX));
     }
 
     @Test
     void scatteredItemsAreAsManyEntriesAsTheirRangesNeed() {
         List<TraceOrigin.Stretch> scattered = new ArrayList<>();
-        for (int i = 0; i <= Limits.ENTRY_RANGES_MAX; i++) {
+        for (int i = 0; i <= ChainLimits.ENTRY_RANGES_MAX; i++) {
             scattered.add(stretch(2 * i, 2 * i));
         }
         assertThat(ContentRecallService.scopes(scattered)).hasSize(2);
@@ -35,9 +35,10 @@ class ContentRecallServiceTest {
                 .hasSize(1);
     }
 
-    private static List<String> ranges(List<Scope> scopes) {
+    private static List<String> ranges(List<RecallScope> scopes) {
         return scopes.stream()
-                .map(scope -> ((Scope.OfItems) scope).items().get(0).ranges().toString())
+                .map(scope ->
+                        ((RecallScope.OfItems) scope).items().get(0).ranges().toString())
                 .toList();
     }
 

@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.RecallScope;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,7 +22,7 @@ class RecallAnswerServiceTest {
     private final RecallService recallService = APPLICATION.the(RecallService.class);
     private final TestChannel wine = TestChannel.of("Recalled wine");
 
-    private RecallService.Published recalled(Scope scope) {
+    private RecallService.Published recalled(RecallScope scope) {
         RecallService.Asked asked = (RecallService.Asked)
                 wine.asBrand(() -> recallService.ask(List.of(scope), new RecallNotice("Glass", "Bring it back")));
         assertThat(wine.asBrand(recallService::waiting))
@@ -40,8 +40,8 @@ class RecallAnswerServiceTest {
     void aHolderIsAskedAboutItsShareAndNoOtherCanAnswerForIt() {
         wine.ship(wine.items(0, 9));
         wine.receive(wine.items(0, 9));
-        Scope scope =
-                new Scope.OfItems(new GoodsSelection.OfRanges(List.of(wine.items(0, 1), wine.items(8, 19))).items());
+        RecallScope scope = new RecallScope.OfItems(
+                new GoodsSelection.OfRanges(List.of(wine.items(0, 1), wine.items(8, 19))).items());
         RecallService.Published recall = recalled(scope);
         String party = wine.shop().party(wine.brand());
         TestOrganisation other = TestChannel.authorised("Bystander");

@@ -19,7 +19,7 @@ import com.jitrace.app.supply.trace.TraceService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.RecallScope;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -39,8 +39,8 @@ class RecallServiceTest {
     @Test
     void aLotIsFoundOnEachProductAndInEachSpelling() {
         TestChannel magnum = TestChannel.of("Magnum of one tank");
-        TestChannel.certified(wine.asBrand(
-                () -> movementService.record(new ReleaseGoodsCommand(wine.items(60, 62), "Tank A-1", Optional.empty()))));
+        TestChannel.certified(wine.asBrand(() ->
+                movementService.record(new ReleaseGoodsCommand(wine.items(60, 62), "Tank A-1", Optional.empty()))));
         String file = "code,批号\n%s,tank a–1\n%s,TANK\u00a0Ａ-1\n%s,Tank A-1\n%s,Tank A1\n%s,"
                 .formatted(wine.code(63), magnum.code(60), magnum.code(61), magnum.code(62), magnum.code(63));
         MovementImportService movementImportService = APPLICATION.the(MovementImportService.class);
@@ -58,7 +58,7 @@ class RecallServiceTest {
                         .orElseThrow()
                         .count())
                 .isEqualTo(6);
-        List<Scope> lots = named("tank a-1");
+        List<RecallScope> lots = named("tank a-1");
         assertThat(lots).hasSize(2);
         assertThat(items(lots)).isEqualTo(6);
 
@@ -83,7 +83,7 @@ class RecallServiceTest {
         wine.receive(wine.items(0, 11));
         wine.sell(wine.items(4, 7));
         assertThat(items(named(first))).isEqualTo(6);
-        List<Scope> ofPallet = named(pallet);
+        List<RecallScope> ofPallet = named(pallet);
         assertThat(wine.asBrand(() -> recallService.simulate(ofPallet))
                         .orElseThrow()
                         .soldItems())
@@ -105,7 +105,7 @@ class RecallServiceTest {
         String box = pack(wine.items(10, 15));
         wine.ship(wine.items(0, 3));
         wine.receive(wine.items(0, 3));
-        recall(List.of(new Scope.OfBatch(wine.ref())));
+        recall(List.of(new RecallScope.OfBatch(wine.ref())));
         String shop = wine.shop().party(wine.brand());
 
         for (GoodsSelection goods : List.of(wine.items(4, 5), new GoodsSelection.Codes(List.of(box)))) {
@@ -115,35 +115,36 @@ class RecallServiceTest {
         }
         assertThat(shipFromShop(second.party(wine.brand())).toString()).contains("capture.only-back");
         TestChannel.certified(shipFromShop(wine.brand().party(wine.brand())));
-        TestChannel.certified(
-                wine.asBrand(() -> movementService.record(new ReceiveGoodsCommand(wine.items(0, 3), Optional.empty()))));
-        assertThat(wine.asBrand(() -> movementService.record(new ShipGoodsCommand(wine.items(0, 3), shop, Optional.empty())))
+        TestChannel.certified(wine.asBrand(
+                () -> movementService.record(new ReceiveGoodsCommand(wine.items(0, 3), Optional.empty()))));
+        assertThat(wine.asBrand(() ->
+                                movementService.record(new ShipGoodsCommand(wine.items(0, 3), shop, Optional.empty())))
                         .toString())
                 .as("out again")
                 .contains("capture.only-back");
     }
 
     private RecordingResult shipFromShop(String party) {
-        return wine.asShop(
-                () -> movementService.record(new ShipGoodsCommand(wine.items(0, 3), party, Optional.of(TestChannel.HAMBURG))));
+        return wine.asShop(() -> movementService.record(
+                new ShipGoodsCommand(wine.items(0, 3), party, Optional.of(TestChannel.HAMBURG))));
     }
 
     private String pack(GoodsSelection contents) {
-        RecordingResult packed = wine.asBrand(() ->
-                movementService.record(new PackGoodsCommand(contents, Optional.empty(), Optional.empty(), Optional.empty())));
+        RecordingResult packed = wine.asBrand(() -> movementService.record(
+                new PackGoodsCommand(contents, Optional.empty(), Optional.empty(), Optional.empty())));
         TestChannel.certified(packed);
         return ((RecordingResult.Waiting) packed).unit().orElseThrow().label();
     }
 
-    private List<Scope> named(String name) {
+    private List<RecallScope> named(String name) {
         return wine.asBrand(() -> recallService.named(name, Optional.empty()));
     }
 
-    private long items(List<Scope> scopes) {
+    private long items(List<RecallScope> scopes) {
         return wine.asBrand(() -> recallService.simulate(scopes)).orElseThrow().items();
     }
 
-    private void recall(List<Scope> scopes) {
+    private void recall(List<RecallScope> scopes) {
         approve(wine.asBrand(() -> recallService.ask(scopes, new RecallNotice("Glass", "Bring it back"))));
     }
 

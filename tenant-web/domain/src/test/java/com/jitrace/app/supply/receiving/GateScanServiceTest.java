@@ -101,7 +101,8 @@ class GateScanServiceTest {
         long shipment = WORKS.read(() -> Sql.of("SELECT outbox_id FROM receiving_part WHERE item_index = 10")
                 .number(TestApplication.running().the(Session.class)));
         RecordingResult corrected = WORKS.admin(
-                MovementService.class, movementService -> movementService.record(new CorrectRecordCommand(shipment, PLACE)));
+                MovementService.class,
+                movementService -> movementService.record(new CorrectRecordCommand(shipment, PLACE)));
         assertThat(corrected).as("a correction is no way in").isInstanceOf(RecordingResult.NotRecorded.class);
         assertThat(WORKS.holder(10)).isEmpty();
         takeBack("too thick");

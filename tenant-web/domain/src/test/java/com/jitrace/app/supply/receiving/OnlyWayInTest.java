@@ -2,7 +2,7 @@ package com.jitrace.app.supply.receiving;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.entry.Receive;
+import com.jitrace.chain.entry.ReceiveStatement;
 import com.jitrace.rules.CompiledClasses;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaConstructorCall;
@@ -17,7 +17,7 @@ class OnlyWayInTest {
         JavaClasses classes = CompiledClasses.ofThisModule();
         Set<String> makers = classes.stream()
                 .flatMap(found -> found.getConstructorCallsFromSelf().stream())
-                .filter(call -> call.getTargetOwner().isEquivalentTo(Receive.class))
+                .filter(call -> call.getTargetOwner().isEquivalentTo(ReceiveStatement.class))
                 .map(JavaConstructorCall::getOriginOwner)
                 .map(owner -> owner.getSimpleName())
                 .collect(Collectors.toSet());
@@ -25,6 +25,10 @@ class OnlyWayInTest {
                 .as(
                         "those in goods write through EventRecorder, which asks about the gate; a transfer receives only what is held already; a workshop's spare is judged by SparePartInspector")
                 .containsExactlyInAnyOrder(
-                        "GateDecisionLog", "PartSwap", "PlannedEntry", "ReceiptEntryBuilder", "DiscrepancySettlementPlanner");
+                        "GateDecisionLog",
+                        "PartSwap",
+                        "PlannedEntry",
+                        "ReceiptEntryBuilder",
+                        "DiscrepancySettlementPlanner");
     }
 }

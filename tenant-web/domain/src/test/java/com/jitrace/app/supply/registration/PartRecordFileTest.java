@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.supply.part.SomeParts;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.table.BoundedWorkbook;
-import com.jitrace.app.table.SomeWorkbooks;
 import com.jitrace.app.table.ImportTable;
+import com.jitrace.app.table.SomeWorkbooks;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.table.XlsxWorkbookReader;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +32,8 @@ class PartRecordFileTest {
                 .orElseThrow();
         PartRecordFile workbook = read(workbook(SHEET, STRINGS)).orElseThrow();
         assertThat(workbook).isEqualTo(csv);
-        assertThat(new PartRecordFile(ImportTable.parse(workbook.table().text()))).isEqualTo(workbook);
+        assertThat(new PartRecordFile(ImportTable.parse(workbook.table().text())))
+                .isEqualTo(workbook);
     }
 
     /** Like after the deletion of the first of two sheets, when the other one keeps its number. */

@@ -2,8 +2,8 @@ package com.jitrace.app.supply.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.InstalledPartRange;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -84,8 +84,8 @@ class TraceSearchTest {
                     List<List<TraceSearch.Found>> found = new ArrayList<>();
                     for (TraceOrigin.Stretch one : level) {
                         found.add(inside.getOrDefault(one.span().first(), List.of()).stream()
-                                .<TraceSearch.Found>map(
-                                        i -> new TraceSearch.Near(stretch(i), InstalledPartRange.Deed.UNTOLD, InstalledPartRange.Deed.UNTOLD))
+                                .<TraceSearch.Found>map(i -> new TraceSearch.Near(
+                                        stretch(i), InstalledPartRange.Deed.UNTOLD, InstalledPartRange.Deed.UNTOLD))
                                 .toList());
                     }
                     return found;

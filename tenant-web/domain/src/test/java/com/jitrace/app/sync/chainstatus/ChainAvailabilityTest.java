@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.Standstill;
+import com.jitrace.chain.gateway.ChainStandstill;
 import java.lang.reflect.Proxy;
 import java.time.Clock;
 import java.time.Instant;
@@ -14,10 +14,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ChainAvailabilityTest {
-    private static final Standstill TWO_OF_FOUR = new Standstill.TooFewHeard(2, 4, 3);
+    private static final ChainStandstill TWO_OF_FOUR = new ChainStandstill.TooFewHeard(2, 4, 3);
 
     private long now = 1_000_000;
-    private Optional<Standstill> standstill = Optional.empty();
+    private Optional<ChainStandstill> standstill = Optional.empty();
     private int asked;
 
     private final ChainAvailability chainAvailability = new ChainAvailability(chain(), new Clock() {

@@ -2,20 +2,20 @@ package com.jitrace.app.sync.outbox;
 
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.ValidatorSet;
-import com.jitrace.chain.checkpoint.Vkey;
-import com.jitrace.chain.entry.Entry;
-import com.jitrace.chain.entry.Revoke;
-import com.jitrace.chain.epoch.Succession;
+import com.jitrace.chain.checkpoint.VerificationKey;
+import com.jitrace.chain.entry.LogEntry;
+import com.jitrace.chain.entry.RevokeStatement;
+import com.jitrace.chain.epoch.ValidatorSuccession;
+import com.jitrace.chain.gateway.BatchOutcome;
+import com.jitrace.chain.gateway.BatchReceipt;
+import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.gateway.ChainGateway;
+import com.jitrace.chain.gateway.ChainHead;
+import com.jitrace.chain.gateway.ChainStandstill;
 import com.jitrace.chain.gateway.EntryProof;
-import com.jitrace.chain.gateway.Head;
 import com.jitrace.chain.gateway.NetworkState;
-import com.jitrace.chain.gateway.Outcome;
-import com.jitrace.chain.gateway.Receipt;
-import com.jitrace.chain.gateway.Standstill;
 import com.jitrace.chain.gateway.StateProof;
-import com.jitrace.chain.gateway.Submission;
 import com.jitrace.chain.signing.PublicKey;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
@@ -39,7 +39,7 @@ final class CountingChain implements ChainGateway {
                 "counting.example/test",
                 List.of(new Genesis.Operator("op1", key)),
                 1,
-                new ValidatorSet(List.of(new Vkey("v1.counting.example/test", key))));
+                new ValidatorSet(List.of(new VerificationKey("v1.counting.example/test", key))));
     }
 
     /** The authorisations that the accepted batches revoke, in the order of their first submission. */
@@ -48,8 +48,8 @@ final class CountingChain implements ChainGateway {
     }
 
     @Override
-    public Succession succession() {
-        return Succession.NONE;
+    public ValidatorSuccession succession() {
+        return ValidatorSuccession.NONE;
     }
 
     @Override
@@ -58,27 +58,29 @@ final class CountingChain implements ChainGateway {
     }
 
     @Override
-    public Submission submit(SignedBatch batch) {
-        Revoke revoke = (Revoke) Entry.parse(batch.entries().get(0)).statement();
+    public BatchSubmissionResult submit(SignedBatch batch) {
+        RevokeStatement revoke =
+                (RevokeStatement) LogEntry.parse(batch.entries().get(0)).statement();
         synchronized (this) {
             taken.putIfAbsent(batch.batchId(), revoke.auth());
         }
         onSubmission.run();
-        return new Submission.Accepted(new Receipt(batch.batchId(), "nobody", 0, 0, message -> message));
+        return new BatchSubmissionResult.Accepted(
+                new BatchReceipt(batch.batchId(), "nobody", 0, 0, message -> message));
     }
 
     @Override
-    public synchronized Outcome outcome(String batchId) {
-        return taken.containsKey(batchId) ? new Outcome.Waiting() : new Outcome.Unknown();
+    public synchronized BatchOutcome outcome(String batchId) {
+        return taken.containsKey(batchId) ? new BatchOutcome.Waiting() : new BatchOutcome.Unknown();
     }
 
     @Override
-    public Head head() {
-        return new Head(0, 0, 0, Optional.empty());
+    public ChainHead head() {
+        return new ChainHead(0, 0, 0, Optional.empty());
     }
 
     @Override
-    public Optional<Standstill> standstill() {
+    public Optional<ChainStandstill> standstill() {
         return Optional.empty();
     }
 

@@ -11,8 +11,8 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.Submission;
 import com.jitrace.chain.signing.SignedBatch;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -106,7 +106,7 @@ class OutboxSenderTest {
         acceptProduct(98);
         List<String> taken = new ArrayList<>();
         assertThatThrownBy(() -> roundWith(batch -> {
-                    Submission answer = chain.submit(batch);
+                    BatchSubmissionResult answer = chain.submit(batch);
                     taken.add(batch.batchId());
                     if (taken.size() == 2) {
                         throw new IllegalStateException("the node is gone");
@@ -126,7 +126,7 @@ class OutboxSenderTest {
     @Test
     void aDamagedBatchDoesNotHoldUpTheOneBeforeIt() {
         acceptProduct(98);
-        roundWith(batch -> new Submission.Busy(1_000, "stopping"));
+        roundWith(batch -> new BatchSubmissionResult.Busy(1_000, "stopping"));
         changeNewest("signed_batch = x'00'");
         List<SignedBatch> submitted = new ArrayList<>();
 
@@ -143,7 +143,7 @@ class OutboxSenderTest {
 
     @Test
     void whatWasSignedBeforeALongStopIsSignedAgain() {
-        roundWith(batch -> new Submission.Busy(1_000, "stopping"));
+        roundWith(batch -> new BatchSubmissionResult.Busy(1_000, "stopping"));
         application.clock().move(A_LONG_STOP);
         application.settle();
         assertThat(state()).isEqualTo(OutboxMessage.State.FINAL);
@@ -187,7 +187,7 @@ class OutboxSenderTest {
     }
 
     /** One round on the test's chain, in which this happens in place of a submission. */
-    private void roundWith(Function<SignedBatch, Submission> submit) {
+    private void roundWith(Function<SignedBatch, BatchSubmissionResult> submit) {
         ChainGateway disturbed = (ChainGateway) Proxy.newProxyInstance(
                 ChainGateway.class.getClassLoader(),
                 new Class<?>[] {ChainGateway.class},

@@ -18,14 +18,14 @@ import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.app.testing.DatabaseOutage;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Lift;
-import com.jitrace.chain.entry.Lot;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Recall;
-import com.jitrace.chain.entry.Scope;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.LiftRecallStatement;
+import com.jitrace.chain.entry.LotStatement;
+import com.jitrace.chain.entry.RecallScope;
+import com.jitrace.chain.entry.RecallStatement;
+import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -41,8 +41,8 @@ import org.junit.jupiter.api.Test;
 class ParkedBatchesTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final String ID = "1".repeat(32);
-    private static final Details NO_DETAILS =
-            new Details(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+    private static final EventDetails NO_DETAILS =
+            new EventDetails(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
     private final TestChannel wine = TestChannel.of("Parked");
     private final Databases databases = APPLICATION.the(Databases.class);
@@ -83,17 +83,19 @@ class ParkedBatchesTest {
         String unit = databases
                 .read(wine.brand().id(), Sql.of("SELECT MAX(unit) FROM rm_run WHERE ref = ?", wine.ref())::texts)
                 .getFirst();
-        StatementSubjects shipment = footprint(new Ship(Goods.unit(unit), ID, Optional.empty(), NO_DETAILS));
-        StatementSubjects recallOfLot = footprint(new Recall(new Scope.OfLot(ID), Optional.empty(), Optional.empty()));
+        StatementSubjects shipment =
+                footprint(new ShipStatement(EventGoods.unit(unit), ID, Optional.empty(), NO_DETAILS));
+        StatementSubjects recallOfLot =
+                footprint(new RecallStatement(new RecallScope.OfLot(ID), Optional.empty(), Optional.empty()));
 
         assertThat(shipmentOf(5).dependsOn(shipment)).isTrue();
         assertThat(shipmentOf(6).dependsOn(shipment)).isFalse();
-        assertThat(footprint(new Recall(new Scope.OfUnit(unit), Optional.empty(), Optional.empty()))
+        assertThat(footprint(new RecallStatement(new RecallScope.OfUnit(unit), Optional.empty(), Optional.empty()))
                         .dependsOn(shipment))
                 .isFalse();
-        assertThat(recallOfLot.dependsOn(footprint(new Lot(ID, wine.product(), Optional.empty()))))
+        assertThat(recallOfLot.dependsOn(footprint(new LotStatement(ID, wine.product(), Optional.empty()))))
                 .isTrue();
-        assertThat(footprint(new Lift(new Scope.OfLot(ID), Optional.empty(), Optional.empty()))
+        assertThat(footprint(new LiftRecallStatement(new RecallScope.OfLot(ID), Optional.empty(), Optional.empty()))
                         .dependsOn(recallOfLot))
                 .isTrue();
     }
@@ -123,7 +125,8 @@ class ParkedBatchesTest {
     }
 
     private StatementSubjects shipmentOf(int item) {
-        return footprint(new Ship(Goods.items(wine.ref(), Ranges.of(item, item)), ID, Optional.empty(), NO_DETAILS));
+        return footprint(new ShipStatement(
+                EventGoods.items(wine.ref(), IndexRanges.of(item, item)), ID, Optional.empty(), NO_DETAILS));
     }
 
     private StatementSubjects footprint(Statement statement) {

@@ -11,13 +11,13 @@ import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.EntryName;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Place;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Return;
-import com.jitrace.chain.entry.Sell;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.EventPlace;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.ReturnStatement;
+import com.jitrace.chain.entry.SellStatement;
 import com.jitrace.chain.entry.Statement;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,7 +68,7 @@ class SharedBatchesTest {
     void aReturnDoesNotOvertakeItsSaleInABatchThatIsRefused() {
         sell(1);
         sell(50);
-        long back = decide(new Return(goods(1), details()));
+        long back = decide(new ReturnStatement(goods(1), details()));
         application.settle();
 
         assertThat(outbox.find(shop, back).orElseThrow().state()).isEqualTo(OutboxMessage.State.FINAL);
@@ -112,28 +112,28 @@ class SharedBatchesTest {
     private long sellBasket(int item, String otherRef, int otherItem) {
         GoodsSelection.OfRanges basket = new GoodsSelection.OfRanges(
                 List.of(channel.items(item, item), new GoodsSelection.Range(otherRef, otherItem, otherItem)));
-        return decide(new Sell(new Goods.Loose(basket.items()), details()));
+        return decide(new SellStatement(new EventGoods.Loose(basket.items()), details()));
     }
 
     private int pending(String ref, int item) {
-        List<BatchItems> asked = List.of(new BatchItems(ref, Ranges.of(item, item)));
+        List<BatchItems> asked = List.of(new BatchItems(ref, IndexRanges.of(item, item)));
         return databases.readOnly(shop, () -> outbox.onTheirWay(asked, 10)).size();
     }
 
     private long sell(int item) {
-        return decide(new Sell(goods(item), details()));
+        return decide(new SellStatement(goods(item), details()));
     }
 
-    private Details details() {
+    private EventDetails details() {
         String auth = databases
                 .inTransaction(shop, application.the(ReadModelQueries.class)::authorisations)
                 .getFirst()
                 .id();
-        return Details.none().withAuth(auth).withPlace(Place.of("DE-HH"));
+        return EventDetails.none().withAuth(auth).withPlace(EventPlace.of("DE-HH"));
     }
 
-    private Goods goods(int item) {
-        return Goods.items(channel.ref(), Ranges.of(item, item));
+    private EventGoods goods(int item) {
+        return EventGoods.items(channel.ref(), IndexRanges.of(item, item));
     }
 
     /** Past the use case, which would not let a wrong sale reach the chain. */

@@ -3,8 +3,8 @@ package com.jitrace.app.sync.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.wiring.ChainNode;
-import com.jitrace.chain.wiring.NewMember;
-import com.jitrace.chain.wiring.Settings;
+import com.jitrace.chain.wiring.MemberFolderCreator;
+import com.jitrace.chain.wiring.NodeSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +25,7 @@ class CatchUpStateTest {
     private final List<String> told = new ArrayList<>();
 
     private ChainNode open(String name) throws IOException {
-        return ChainNode.open(new Settings(folder.resolve(name), "second.test/jitrace", true));
+        return ChainNode.open(new NodeSettings(folder.resolve(name), "second.test/jitrace", true));
     }
 
     @BeforeEach
@@ -33,8 +33,8 @@ class CatchUpStateTest {
         try (ChainNode first = open("first")) {
             assertThat(first.node().awaitBlockAfter(0, LONG.toMillis())).isTrue();
         }
-        NewMember.Joined joined = NewMember.join(folder.resolve("second"), folder.resolve("first"));
-        NewMember.tell(folder.resolve("first"), joined.vkey().name(), joined.order(), joined.peer());
+        MemberFolderCreator.Joined joined = MemberFolderCreator.join(folder.resolve("second"), folder.resolve("first"));
+        MemberFolderCreator.tell(folder.resolve("first"), joined.vkey().name(), joined.order(), joined.peer());
     }
 
     @Test

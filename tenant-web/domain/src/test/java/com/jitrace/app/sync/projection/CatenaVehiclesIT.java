@@ -9,19 +9,19 @@ import com.jitrace.app.supply.trace.Relations;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.app.testing.TestApplication;
-import com.jitrace.chain.entry.Assemble;
+import com.jitrace.chain.entry.AssembleStatement;
+import com.jitrace.chain.entry.AssemblyStatement;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Building;
-import com.jitrace.chain.entry.Commission;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Issue;
+import com.jitrace.chain.entry.CommissionStatement;
+import com.jitrace.chain.entry.CountedPartsStatement;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.IssueCodesStatement;
 import com.jitrace.chain.entry.ItemName;
-import com.jitrace.chain.entry.Lot;
-import com.jitrace.chain.entry.Product;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.LotStatement;
+import com.jitrace.chain.entry.ProductStatement;
 import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.entry.Stock;
 import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.signing.BatchSigner;
 import com.jitrace.chain.signing.SecretKey;
@@ -156,13 +156,19 @@ class CatenaVehiclesIT {
     }
 
     private void build() {
-        block(new Product(PRODUCT, Optional.empty(), Optional.empty(), HASH));
-        block(new Issue(REF, MAKER, items.size(), "8".repeat(32), PRODUCT, HASH));
-        block(new Commission(Goods.items(REF, Ranges.of(0, items.size() - 1)), Optional.empty(), Details.none()));
+        block(new ProductStatement(PRODUCT, Optional.empty(), Optional.empty(), HASH));
+        block(new IssueCodesStatement(REF, MAKER, items.size(), "8".repeat(32), PRODUCT, HASH));
+        block(new CommissionStatement(
+                EventGoods.items(REF, IndexRanges.of(0, items.size() - 1)), Optional.empty(), EventDetails.none()));
         for (String lot : lots.values()) {
             block(
-                    new Lot(lot, PRODUCT, Optional.empty()),
-                    new Stock(lot, Stock.Flow.IN, children.size(), Optional.empty(), Details.none()));
+                    new LotStatement(lot, PRODUCT, Optional.empty()),
+                    new CountedPartsStatement(
+                            lot,
+                            CountedPartsStatement.Flow.IN,
+                            children.size(),
+                            Optional.empty(),
+                            EventDetails.none()));
         }
         children.forEach((parent, parts) -> {
             int[] pieces = parts.stream()
@@ -170,14 +176,17 @@ class CatenaVehiclesIT {
                     .mapToInt(this::index)
                     .toArray();
             List<BatchItems> coded =
-                    pieces.length == 0 ? List.of() : List.of(new BatchItems(REF, Ranges.ofIndices(pieces)));
-            List<Building.Quantity> counted = parts.stream()
+                    pieces.length == 0 ? List.of() : List.of(new BatchItems(REF, IndexRanges.ofIndices(pieces)));
+            List<AssemblyStatement.Quantity> counted = parts.stream()
                     .filter(lots::containsKey)
                     .map(part -> lots.getOrDefault(part, ""))
                     .sorted()
-                    .map(lot -> new Building.Quantity(lot, 1))
+                    .map(lot -> new AssemblyStatement.Quantity(lot, 1))
                     .toList();
-            block(new Assemble(new ItemName(REF, index(parent)), new Building.Parts(coded, counted), Details.none()));
+            block(new AssembleStatement(
+                    new ItemName(REF, index(parent)),
+                    new AssemblyStatement.Parts(coded, counted),
+                    EventDetails.none()));
         });
     }
 

@@ -14,22 +14,22 @@ import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.app.testing.TestApplication;
-import com.jitrace.chain.entry.Assemble;
+import com.jitrace.chain.entry.AssembleStatement;
+import com.jitrace.chain.entry.AssemblyStatement;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Building;
-import com.jitrace.chain.entry.Commission;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Disassemble;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Issue;
+import com.jitrace.chain.entry.CommissionStatement;
+import com.jitrace.chain.entry.CountedPartsStatement;
+import com.jitrace.chain.entry.DisassembleStatement;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.IssueCodesStatement;
 import com.jitrace.chain.entry.ItemName;
-import com.jitrace.chain.entry.Lot;
-import com.jitrace.chain.entry.Product;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Receive;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.LotStatement;
+import com.jitrace.chain.entry.ProductStatement;
+import com.jitrace.chain.entry.ReceiveStatement;
+import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.entry.Stock;
 import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.signing.BatchSigner;
 import com.jitrace.chain.signing.SecretKey;
@@ -63,7 +63,7 @@ class PartsProjectionTest {
     private static final String PARTS = "7F3KQ";
     private static final String CARS = "8F3KQ";
     private static final String HASH = "1".repeat(64);
-    private static final Details NOTHING = Details.none();
+    private static final EventDetails NOTHING = EventDetails.none();
     private static final ChainVisibility OF_THE_MAKER =
             new ChainVisibility(Set.of(MAKER), Set.of(MAKER), Set.of(SUPPLIER));
     private static final ChainVisibility OF_THE_SUPPLIER =
@@ -89,20 +89,23 @@ class PartsProjectionTest {
         TestReadModels.empty(ORGANISATION);
         block(
                 MAKER,
-                new Product(PART, Optional.empty(), Optional.empty(), HASH),
-                new Product(CAR, Optional.empty(), Optional.empty(), HASH),
-                new Lot(LOT, PART, Optional.empty()));
+                new ProductStatement(PART, Optional.empty(), Optional.empty(), HASH),
+                new ProductStatement(CAR, Optional.empty(), Optional.empty(), HASH),
+                new LotStatement(LOT, PART, Optional.empty()));
         block(
                 MAKER,
-                new Issue(PARTS, MAKER, 100, "8".repeat(32), PART, HASH),
-                new Issue(CARS, MAKER, 10, "8".repeat(32), CAR, HASH));
-        block(SUPPLIER, new Commission(items(PARTS, "0-19"), Optional.of(LOT), NOTHING));
-        block(SUPPLIER, new Ship(items(PARTS, "0-9"), MAKER, NOTHING));
-        block(MAKER, new Receive(items(PARTS, "0-9"), NOTHING));
-        block(SUPPLIER, stock(Stock.Flow.IN, 30, ""), stock(Stock.Flow.OVER, 20, MAKER));
-        block(MAKER, new Commission(items(CARS, "0-2"), Optional.empty(), NOTHING));
-        block(MAKER, new Assemble(car(1), parts("0-3,5", 8), NOTHING));
-        block(MAKER, new Assemble(car(2), parts("4", 2), NOTHING));
+                new IssueCodesStatement(PARTS, MAKER, 100, "8".repeat(32), PART, HASH),
+                new IssueCodesStatement(CARS, MAKER, 10, "8".repeat(32), CAR, HASH));
+        block(SUPPLIER, new CommissionStatement(items(PARTS, "0-19"), Optional.of(LOT), NOTHING));
+        block(SUPPLIER, new ShipStatement(items(PARTS, "0-9"), MAKER, NOTHING));
+        block(MAKER, new ReceiveStatement(items(PARTS, "0-9"), NOTHING));
+        block(
+                SUPPLIER,
+                stock(CountedPartsStatement.Flow.IN, 30, ""),
+                stock(CountedPartsStatement.Flow.OVER, 20, MAKER));
+        block(MAKER, new CommissionStatement(items(CARS, "0-2"), Optional.empty(), NOTHING));
+        block(MAKER, new AssembleStatement(car(1), parts("0-3,5", 8), NOTHING));
+        block(MAKER, new AssembleStatement(car(2), parts("4", 2), NOTHING));
     }
 
     @Test
@@ -127,8 +130,8 @@ class PartsProjectionTest {
 
     @Test
     void whatComesOutAgainIsWrittenBesideWhatStays() {
-        block(MAKER, new Disassemble(car(1), parts("1-2", 3), NOTHING));
-        block(MAKER, new Assemble(car(2), parts("2", 0), NOTHING));
+        block(MAKER, new DisassembleStatement(car(1), parts("1-2", 3), NOTHING));
+        block(MAKER, new AssembleStatement(car(2), parts("2", 0), NOTHING));
         project(OF_THE_MAKER);
         assertThat(inCar(1)).containsExactly("7F3KQ 0-0", "7F3KQ 1-2 out", "7F3KQ 3-3", "7F3KQ 5-5");
         assertThat(inCar(2)).containsExactly("7F3KQ 4-4", "7F3KQ 2-2");
@@ -154,9 +157,9 @@ class PartsProjectionTest {
 
     @Test
     void whoTakesOutAPartOfWhichItWasNotToldKnowsThatItWasInside() {
-        block(MAKER, new Ship(items(CARS, "1"), GARAGE, NOTHING));
-        block(GARAGE, new Receive(items(CARS, "1"), NOTHING));
-        block(GARAGE, new Disassemble(car(1), parts("2-3", 8), NOTHING));
+        block(MAKER, new ShipStatement(items(CARS, "1"), GARAGE, NOTHING));
+        block(GARAGE, new ReceiveStatement(items(CARS, "1"), NOTHING));
+        block(GARAGE, new DisassembleStatement(car(1), parts("2-3", 8), NOTHING));
         project(OF_THE_GARAGE);
         assertThat(inCar(1)).containsExactly("7F3KQ 2-3 out");
         assertThat(state(PARTS, 2).custodian()).isEqualTo(GARAGE);
@@ -171,7 +174,7 @@ class PartsProjectionTest {
     @Test
     void theRowsOfABlockAreNotKeptInMindWhileTheRestIsWritten() {
         Statement[] single = IntStream.range(20, 80)
-                .mapToObj(i -> new Commission(items(PARTS, String.valueOf(i)), Optional.empty(), NOTHING))
+                .mapToObj(i -> new CommissionStatement(items(PARTS, String.valueOf(i)), Optional.empty(), NOTHING))
                 .toArray(Statement[]::new);
         block(SUPPLIER, single);
         project(OF_THE_MAKER);
@@ -183,9 +186,9 @@ class PartsProjectionTest {
     @Test
     @Tag("mysql")
     void theSameBlocksOnceMoreGiveTheSameRowsForEveryone() {
-        block(MAKER, new Disassemble(car(1), parts("1-2", 3), NOTHING));
-        block(MAKER, stock(Stock.Flow.OUT, 5, ""));
-        block(MAKER, new Ship(items(CARS, "1"), GARAGE, NOTHING));
+        block(MAKER, new DisassembleStatement(car(1), parts("1-2", 3), NOTHING));
+        block(MAKER, stock(CountedPartsStatement.Flow.OUT, 5, ""));
+        block(MAKER, new ShipStatement(items(CARS, "1"), GARAGE, NOTHING));
         for (ChainVisibility slice : List.of(OF_THE_MAKER, OF_THE_SUPPLIER, OF_THE_GARAGE)) {
             again(slice);
             String digest = DATABASES.inTransaction(ORGANISATION, APPLICATION.the(ProjectionRepository.class)::digest);
@@ -207,18 +210,18 @@ class PartsProjectionTest {
         return new ItemName(CARS, index);
     }
 
-    private static Goods items(String ref, String ranges) {
-        return Goods.items(ref, Ranges.parse(ranges));
+    private static EventGoods items(String ref, String ranges) {
+        return EventGoods.items(ref, IndexRanges.parse(ranges));
     }
 
-    private static Building.Parts parts(String ranges, long counted) {
-        return new Building.Parts(
-                List.of(new BatchItems(PARTS, Ranges.parse(ranges))),
-                counted == 0 ? List.of() : List.of(new Building.Quantity(LOT, counted)));
+    private static AssemblyStatement.Parts parts(String ranges, long counted) {
+        return new AssemblyStatement.Parts(
+                List.of(new BatchItems(PARTS, IndexRanges.parse(ranges))),
+                counted == 0 ? List.of() : List.of(new AssemblyStatement.Quantity(LOT, counted)));
     }
 
-    private static Stock stock(Stock.Flow flow, long qty, String to) {
-        return new Stock(LOT, flow, qty, to.isEmpty() ? Optional.empty() : Optional.of(to), NOTHING);
+    private static CountedPartsStatement stock(CountedPartsStatement.Flow flow, long qty, String to) {
+        return new CountedPartsStatement(LOT, flow, qty, to.isEmpty() ? Optional.empty() : Optional.of(to), NOTHING);
     }
 
     private void block(String author, Statement... statements) {

@@ -9,7 +9,7 @@ import com.jitrace.app.sync.routing.BlockAudienceRepository;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -90,7 +90,7 @@ class ProjectionBarrierTest {
 
         FutureTask<Boolean> routed = new FutureTask<>(() -> barrier.awaitRouting(2, Duration.ofHours(1)));
         Thread request = Thread.ofPlatform().daemon().start(routed);
-        Deadline.await(
+        DeadlinePoller.await(
                 Duration.ofMinutes(1), () -> routed.isDone() || request.getState() == Thread.State.TIMED_WAITING);
         barrier.routed(2, Map.of());
 
@@ -107,7 +107,7 @@ class ProjectionBarrierTest {
 
     private Thread waiting(long height) {
         Thread request = Thread.ofPlatform().daemon().start(() -> pass(SHOP, height));
-        Deadline.await(
+        DeadlinePoller.await(
                 Duration.ofMinutes(1), () -> !request.isAlive() || request.getState() == Thread.State.TIMED_WAITING);
         assertThat(request.isAlive()).as("waits for block %d", height).isTrue();
         return request;

@@ -15,24 +15,24 @@ import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Correct;
-import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.CorrectStatement;
 import com.jitrace.chain.entry.EntryName;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Issue;
-import com.jitrace.chain.entry.Lift;
-import com.jitrace.chain.entry.Pack;
-import com.jitrace.chain.entry.Packing;
-import com.jitrace.chain.entry.Place;
-import com.jitrace.chain.entry.Product;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Recall;
-import com.jitrace.chain.entry.Receive;
-import com.jitrace.chain.entry.Release;
-import com.jitrace.chain.entry.Return;
-import com.jitrace.chain.entry.Scope;
-import com.jitrace.chain.entry.Sell;
-import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.EventPlace;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.IssueCodesStatement;
+import com.jitrace.chain.entry.LiftRecallStatement;
+import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackingStatement;
+import com.jitrace.chain.entry.ProductStatement;
+import com.jitrace.chain.entry.RecallScope;
+import com.jitrace.chain.entry.RecallStatement;
+import com.jitrace.chain.entry.ReceiveStatement;
+import com.jitrace.chain.entry.ReleaseStatement;
+import com.jitrace.chain.entry.ReturnStatement;
+import com.jitrace.chain.entry.SellStatement;
+import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.signing.BatchSigner;
@@ -62,7 +62,7 @@ class ProjectionTest {
     private static final String UNIT = "f".repeat(32);
     private static final String REF = "7F3KQ";
     private static final String HASH = "1".repeat(64);
-    private static final Details LYON = Details.none().withPlace(Place.of("FR-ARA"));
+    private static final EventDetails LYON = EventDetails.none().withPlace(EventPlace.of("FR-ARA"));
     private static final ChainVisibility OF_THE_BRAND = new ChainVisibility(Set.of(BRAND), Set.of(BRAND), Set.of(SHOP));
     private static final ChainVisibility OF_THE_SHOP = new ChainVisibility(Set.of(SHOP), Set.of(BRAND), Set.of());
     private static final ChainVisibility OF_A_STRANGER =
@@ -81,16 +81,19 @@ class ProjectionTest {
     @BeforeEach
     void released() {
         TestReadModels.empty(ORGANISATION);
-        block(BRAND, new Product(PRODUCT, Optional.empty(), Optional.empty(), HASH));
-        block(BRAND, new Issue(REF, BRAND, 100, "8".repeat(32), PRODUCT, HASH));
-        block(BRAND, new Release(items(0, 49), Optional.empty(), Details.none()));
+        block(BRAND, new ProductStatement(PRODUCT, Optional.empty(), Optional.empty(), HASH));
+        block(BRAND, new IssueCodesStatement(REF, BRAND, 100, "8".repeat(32), PRODUCT, HASH));
+        block(BRAND, new ReleaseStatement(items(0, 49), Optional.empty(), EventDetails.none()));
     }
 
     @Test
     void aBrandSeesEveryStepAPartnerWhatConcernsItAndAStrangerNothing() {
-        block(BRAND, new Ship(items(0, 9), SHOP, Details.none()), new Ship(items(20, 29), CARRIER, Details.none()));
-        block(SHOP, new Receive(items(0, 9), LYON));
-        block(SHOP, new Sell(items(3, 3), LYON));
+        block(
+                BRAND,
+                new ShipStatement(items(0, 9), SHOP, EventDetails.none()),
+                new ShipStatement(items(20, 29), CARRIER, EventDetails.none()));
+        block(SHOP, new ReceiveStatement(items(0, 9), LYON));
+        block(SHOP, new SellStatement(items(3, 3), LYON));
         project(OF_THE_BRAND);
         assertThat(acts(3)).containsExactly("release", "ship", "receive", "sell");
         assertThat(state(3).status()).isEqualTo(ItemState.SOLD);
@@ -114,10 +117,10 @@ class ProjectionTest {
     @Tag("mysql")
     @Tag("always")
     void theSameBlocksOnceMoreGiveTheSameRows() {
-        block(BRAND, new Ship(items(0, 9), SHOP, Details.none()));
-        SignedBatch wrong = block(SHOP, new Receive(items(0, 9), LYON));
+        block(BRAND, new ShipStatement(items(0, 9), SHOP, EventDetails.none()));
+        SignedBatch wrong = block(SHOP, new ReceiveStatement(items(0, 9), LYON));
         block(SHOP, correction(wrong, 4, 6));
-        block(BRAND, new Recall(some(2, 7), Optional.of("glass"), Optional.empty()));
+        block(BRAND, new RecallStatement(some(2, 7), Optional.of("glass"), Optional.empty()));
         project(OF_THE_BRAND);
         String digest = DATABASES.inTransaction(ORGANISATION, APPLICATION.the(ProjectionRepository.class)::digest);
         TestReadModels.empty(ORGANISATION);
@@ -132,11 +135,11 @@ class ProjectionTest {
     @Tag("mysql")
     @Tag("always")
     void aSaleThatIsCorrectedOrReturnedDoesNotCountAndACorrectedReturnCountsAgain() {
-        SignedBatch sold = block(BRAND, new Sell(items(0, 9), LYON));
+        SignedBatch sold = block(BRAND, new SellStatement(items(0, 9), LYON));
         block(BRAND, correction(sold, 0, 1));
-        SignedBatch returned = block(BRAND, new Return(items(5, 8), LYON));
+        SignedBatch returned = block(BRAND, new ReturnStatement(items(5, 8), LYON));
         block(BRAND, correction(returned, 8, 8));
-        block(BRAND, new Ship(items(0, 1), SHOP, Details.none()));
+        block(BRAND, new ShipStatement(items(0, 1), SHOP, EventDetails.none()));
         project(OF_THE_BRAND);
 
         assertThat(DATABASES.of(ORGANISATION, Sql.of("SELECT place, items FROM rm_sale")::sums))
@@ -145,7 +148,7 @@ class ProjectionTest {
 
     @Test
     void aBlockIsWrittenOnlyOnce() {
-        block(BRAND, new Ship(items(0, 9), SHOP, Details.none()));
+        block(BRAND, new ShipStatement(items(0, 9), SHOP, EventDetails.none()));
         chain.subList(0, 3).forEach(block -> write(OF_THE_BRAND, block));
         assertThatThrownBy(() -> write(OF_THE_BRAND, chain.get(2))).isInstanceOf(RuntimeException.class);
         assertThat(height()).isEqualTo(3);
@@ -154,9 +157,9 @@ class ProjectionTest {
 
     @Test
     void aCorrectionRestoresWhatNothingTouchedSinceAndIsARemarkForTheRest() {
-        block(BRAND, new Ship(items(0, 9), SHOP, Details.none()));
-        SignedBatch received = block(SHOP, new Receive(items(0, 9), LYON));
-        block(SHOP, new Sell(items(5, 5), LYON));
+        block(BRAND, new ShipStatement(items(0, 9), SHOP, EventDetails.none()));
+        SignedBatch received = block(SHOP, new ReceiveStatement(items(0, 9), LYON));
+        block(SHOP, new SellStatement(items(5, 5), LYON));
         block(SHOP, correction(received, 4, 6));
         project(OF_THE_BRAND);
         assertThat(state(4).addressee()).as("under way again").isEqualTo(SHOP);
@@ -169,8 +172,8 @@ class ProjectionTest {
 
     @Test
     void aWarningLiftedForSomeItemsStaysForTheOthers() {
-        block(BRAND, new Recall(some(0, 9), Optional.of("glass"), Optional.empty()));
-        block(BRAND, new Lift(some(3, 5), Optional.empty(), Optional.empty()));
+        block(BRAND, new RecallStatement(some(0, 9), Optional.of("glass"), Optional.empty()));
+        block(BRAND, new LiftRecallStatement(some(3, 5), Optional.empty(), Optional.empty()));
         project(OF_THE_BRAND);
         for (int item = 0; item < 12; item++) {
             assertThat(recalled(item)).as("item " + item).isEqualTo(item < 3 || item > 5 && item < 10);
@@ -181,9 +184,12 @@ class ProjectionTest {
     @Tag("mysql")
     @Tag("always")
     void aMovedUnitMovesWhatIsInIt() {
-        block(BRAND, new Pack(UNIT, Packing.Contents.of((Goods.Loose) items(0, 9)), Details.none()));
-        block(BRAND, new Ship(Goods.unit(UNIT), SHOP, Details.none()));
-        block(SHOP, new Receive(Goods.unit(UNIT), LYON));
+        block(
+                BRAND,
+                new PackStatement(
+                        UNIT, PackingStatement.Contents.of((EventGoods.Loose) items(0, 9)), EventDetails.none()));
+        block(BRAND, new ShipStatement(EventGoods.unit(UNIT), SHOP, EventDetails.none()));
+        block(SHOP, new ReceiveStatement(EventGoods.unit(UNIT), LYON));
         project(OF_THE_SHOP);
         for (int item : new int[] {0, 9}) {
             assertThat(state(item).custodian()).isEqualTo(SHOP);
@@ -198,16 +204,16 @@ class ProjectionTest {
                 .isEqualTo(new ItemStateRun(0, 9, state(0)));
     }
 
-    private static Goods items(int first, int last) {
-        return Goods.items(REF, Ranges.of(first, last));
+    private static EventGoods items(int first, int last) {
+        return EventGoods.items(REF, IndexRanges.of(first, last));
     }
 
-    private static Scope some(int first, int last) {
-        return new Scope.OfItems(List.of(new BatchItems(REF, Ranges.of(first, last))));
+    private static RecallScope some(int first, int last) {
+        return new RecallScope.OfItems(List.of(new BatchItems(REF, IndexRanges.of(first, last))));
     }
 
-    private static Correct correction(SignedBatch of, int first, int last) {
-        return new Correct(items(first, last), new EntryName(of.batchId(), 0), Details.none());
+    private static CorrectStatement correction(SignedBatch of, int first, int last) {
+        return new CorrectStatement(items(first, last), new EntryName(of.batchId(), 0), EventDetails.none());
     }
 
     /** Appends a block with one batch. It is not certified, because the projection gets only certified blocks and does not check them. */

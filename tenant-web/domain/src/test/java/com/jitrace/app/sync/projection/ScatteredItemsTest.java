@@ -16,15 +16,15 @@ import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Issue;
-import com.jitrace.chain.entry.Limits;
-import com.jitrace.chain.entry.Place;
-import com.jitrace.chain.entry.Product;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Release;
-import com.jitrace.chain.entry.Sell;
+import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.EventPlace;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.IssueCodesStatement;
+import com.jitrace.chain.entry.ProductStatement;
+import com.jitrace.chain.entry.ReleaseStatement;
+import com.jitrace.chain.entry.SellStatement;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.signing.BatchSigner;
@@ -52,7 +52,7 @@ class ScatteredItemsTest {
     private static final String PRODUCT = "e".repeat(32);
     private static final String HASH = "1".repeat(64);
     private static final String REF = "7F3KQ";
-    private static final int SOLD = Limits.ENTRY_RANGES_MAX;
+    private static final int SOLD = ChainLimits.ENTRY_RANGES_MAX;
     private static final int STATEMENTS_MAX = 150;
 
     private long height;
@@ -82,14 +82,14 @@ class ScatteredItemsTest {
         ChainVisibility seller = new ChainVisibility(Set.of(BRAND), Set.of(BRAND), Set.of());
         List<String> refs =
                 IntStream.range(10, 40).mapToObj(number -> "MAN" + number).toList();
-        write(seller, new Product(PRODUCT, Optional.empty(), Optional.empty(), HASH));
-        refs.forEach(ref -> write(seller, new Issue(ref, BRAND, 100, "8".repeat(32), PRODUCT, HASH)));
-        write(seller, new Release(ofEach(refs, 0, 99), Optional.empty(), Details.none()));
-        Details shop = Details.none().withPlace(Place.of("FR-ARA"));
-        write(seller, new Sell(ofEach(refs, 50, 50), shop));
+        write(seller, new ProductStatement(PRODUCT, Optional.empty(), Optional.empty(), HASH));
+        refs.forEach(ref -> write(seller, new IssueCodesStatement(ref, BRAND, 100, "8".repeat(32), PRODUCT, HASH)));
+        write(seller, new ReleaseStatement(ofEach(refs, 0, 99), Optional.empty(), EventDetails.none()));
+        EventDetails shop = EventDetails.none().withPlace(EventPlace.of("FR-ARA"));
+        write(seller, new SellStatement(ofEach(refs, 50, 50), shop));
 
-        long ofTwo = write(seller, new Sell(ofEach(refs.subList(0, 2), 51, 51), shop));
-        long ofMany = write(seller, new Sell(ofEach(refs.subList(2, 30), 51, 51), shop));
+        long ofTwo = write(seller, new SellStatement(ofEach(refs.subList(0, 2), 51, 51), shop));
+        long ofMany = write(seller, new SellStatement(ofEach(refs.subList(2, 30), 51, 51), shop));
 
         assertThat(ofMany).isLessThanOrEqualTo(ofTwo);
         for (String ref : refs) {
@@ -98,9 +98,9 @@ class ScatteredItemsTest {
         }
     }
 
-    private static Goods ofEach(List<String> refs, int first, int last) {
-        return new Goods.Loose(refs.stream()
-                .map(ref -> new BatchItems(ref, Ranges.of(first, last)))
+    private static EventGoods ofEach(List<String> refs, int first, int last) {
+        return new EventGoods.Loose(refs.stream()
+                .map(ref -> new BatchItems(ref, IndexRanges.of(first, last)))
                 .toList());
     }
 
@@ -182,14 +182,17 @@ class ScatteredItemsTest {
     }
 
     private long statementsOfTheSale(ChainVisibility slice) {
-        write(slice, new Product(PRODUCT, Optional.empty(), Optional.empty(), HASH));
-        write(slice, new Issue(REF, BRAND, 2 * SOLD, "8".repeat(32), PRODUCT, HASH));
-        write(slice, new Release(Goods.items(REF, Ranges.of(0, 2 * SOLD - 1)), Optional.empty(), Details.none()));
-        List<Ranges.Range> each = IntStream.range(0, SOLD)
-                .mapToObj(i -> new Ranges.Range(2 * i, 2 * i))
+        write(slice, new ProductStatement(PRODUCT, Optional.empty(), Optional.empty(), HASH));
+        write(slice, new IssueCodesStatement(REF, BRAND, 2 * SOLD, "8".repeat(32), PRODUCT, HASH));
+        write(
+                slice,
+                new ReleaseStatement(
+                        EventGoods.items(REF, IndexRanges.of(0, 2 * SOLD - 1)), Optional.empty(), EventDetails.none()));
+        List<IndexRanges.Range> each = IntStream.range(0, SOLD)
+                .mapToObj(i -> new IndexRanges.Range(2 * i, 2 * i))
                 .toList();
-        Goods items = new Goods.Loose(List.of(new BatchItems(REF, new Ranges(each))));
-        return write(slice, new Sell(items, Details.none().withPlace(Place.of("FR-ARA"))));
+        EventGoods items = new EventGoods.Loose(List.of(new BatchItems(REF, new IndexRanges(each))));
+        return write(slice, new SellStatement(items, EventDetails.none().withPlace(EventPlace.of("FR-ARA"))));
     }
 
     /** Writes a block with one statement; returns the number of SQL statements. */

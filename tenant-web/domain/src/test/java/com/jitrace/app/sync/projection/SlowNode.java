@@ -2,7 +2,7 @@ package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.testing.FollowerView;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.Head;
+import com.jitrace.chain.gateway.ChainHead;
 import java.lang.reflect.Proxy;
 import java.util.Optional;
 
@@ -23,7 +23,7 @@ final class SlowNode {
                 SlowNode.class.getClassLoader(),
                 new Class<?>[] {ChainGateway.class},
                 (proxy, called, arguments) -> switch (called.getName()) {
-                    case "head" -> new Head(height, height, 0, Optional.empty());
+                    case "head" -> new ChainHead(height, height, 0, Optional.empty());
                     case "standstill" -> Optional.empty();
                     case "network" -> FollowerView.of(height, others, hears);
                     case "awaitBlockAfter" -> fetch() > (long) arguments[0];

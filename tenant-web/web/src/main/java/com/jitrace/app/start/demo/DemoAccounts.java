@@ -53,8 +53,8 @@ class DemoAccounts {
         for (DemoFile.SignIn signIn : demo.signIns) {
             if (demo.keys.stream().noneMatch(key -> key.role().equals(signIn.role()))
                     && accountService.byLogin(signIn.user()).isPresent()) {
-                demo.keys.add(
-                        new DemoFile.Key(signIn.role(), apiKeyIssuer.issue(signIn.user(), "demo", DemoDataSeeder.VALID)));
+                demo.keys.add(new DemoFile.Key(
+                        signIn.role(), apiKeyIssuer.issue(signIn.user(), "demo", DemoDataSeeder.VALID)));
             }
         }
     }

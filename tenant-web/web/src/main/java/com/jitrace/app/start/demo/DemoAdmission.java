@@ -64,7 +64,9 @@ class DemoAdmission {
 
     void admitPartner(OrganisationId brand, OrganisationId partner, DemoGoodsJourney.ChainWait done) {
         proposeAndApprove(
-                () -> admissionService.admitPartner(brand, partner), view -> view.kind() != GovernanceProposal.Kind.BRAND, done);
+                () -> admissionService.admitPartner(brand, partner),
+                view -> view.kind() != GovernanceProposal.Kind.BRAND,
+                done);
         List<String> party = List.of(organisationDirectory
                 .findParty(partner, brand, PartyScope.ACTIVE_OR_OFFERED)
                 .orElseThrow()
@@ -99,8 +101,8 @@ class DemoAdmission {
             AdmissionService.Grant grant =
                     new AdmissionService.Grant(LICENSED_CODES, clock.millis() + DemoDataSeeder.VALID.toMillis());
             NewBrand newcomer = new NewBrand(name, domain, prefix, "FILE", clock.millis());
-            Predicate<ProposalService.View> own =
-                    view -> view.kind() == GovernanceProposal.Kind.BRAND && view.about().startsWith(name + ",");
+            Predicate<ProposalService.View> own = view ->
+                    view.kind() == GovernanceProposal.Kind.BRAND && view.about().startsWith(name + ",");
             proposeAndApprove(
                     () -> proposalService.all().stream()
                                     .filter(own)

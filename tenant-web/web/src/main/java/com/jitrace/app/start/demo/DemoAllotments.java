@@ -2,7 +2,7 @@ package com.jitrace.app.start.demo;
 
 import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.supply.part.AllotmentService;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -26,7 +26,11 @@ class DemoAllotments {
         this.clock = clock;
     }
 
-    void grant(DemoGoodsJourney.Cast cast, String supplier, DemoPartNumberSetup.Products products, DemoGoodsJourney.ChainWait done) {
+    void grant(
+            DemoGoodsJourney.Cast cast,
+            String supplier,
+            DemoPartNumberSetup.Products products,
+            DemoGoodsJourney.ChainWait done) {
         done.untilFinal(cast.brand(), authorisationService.authorise(supplier, scope(products)));
         for (String part : List.of(products.bottle(), products.cork())) {
             done.until(
@@ -37,7 +41,7 @@ class DemoAllotments {
     private AuthorisationService.Scope scope(DemoPartNumberSetup.Products products) {
         long now = clock.millis();
         return new AuthorisationService.Scope(
-                Set.of(Act.COMMISSION, Act.SHIP),
+                Set.of(AuthorisedAct.COMMISSION, AuthorisedAct.SHIP),
                 Set.of(products.bottle(), products.cork()),
                 Set.of("DE"),
                 now - Duration.ofDays(1).toMillis(),

@@ -15,7 +15,12 @@ class DemoBrands {
     private final DemoDistillery distillery;
 
     @Inject
-    DemoBrands(DemoFileLocation place, DemoAdmission admission, DemoPacks packs, DemoTiers tiers, DemoDistillery distillery) {
+    DemoBrands(
+            DemoFileLocation place,
+            DemoAdmission admission,
+            DemoPacks packs,
+            DemoTiers tiers,
+            DemoDistillery distillery) {
         this.place = place;
         this.admission = admission;
         this.packs = packs;
@@ -36,7 +41,8 @@ class DemoBrands {
         if (place.parts() && demo.cities.isEmpty()) {
             progress.say("a distillery with dealers in cities");
             demoChainWaiter.untilOpen();
-            distillery.make(demo, admission.admitBrand("示例酒业", "baijiu.example", "9527314", demoChainWaiter), demoChainWaiter);
+            distillery.make(
+                    demo, admission.admitBrand("示例酒业", "baijiu.example", "9527314", demoChainWaiter), demoChainWaiter);
         }
     }
 
@@ -64,6 +70,9 @@ class DemoBrands {
     private void make(DemoFile demo, List<PackDescription> some, DemoChainWaiter demoChainWaiter) {
         demoChainWaiter.untilOpen();
         packs.make(
-                demo, admission.admitBrand("Example Industries", "industries.example", "9527310", demoChainWaiter), some, demoChainWaiter);
+                demo,
+                admission.admitBrand("Example Industries", "industries.example", "9527310", demoChainWaiter),
+                some,
+                demoChainWaiter);
     }
 }

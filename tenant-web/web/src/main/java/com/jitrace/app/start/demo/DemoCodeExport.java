@@ -41,7 +41,8 @@ public class DemoCodeExport {
     }
 
     /** @param admin the role of the administrator who asks; that of the other one ends with "-2" */
-    List<String[]> lines(String admin, String ref, DemoGoodsJourney.InTheNameOf persons, DemoGoodsJourney.ChainWait patience) {
+    List<String[]> lines(
+            String admin, String ref, DemoGoodsJourney.InTheNameOf persons, DemoGoodsJourney.ChainWait patience) {
         String request = persons.as(admin + "@demo", () -> ask(ref));
         String job = persons.as(admin + "-2@demo", () -> approve(request));
         return persons.as(admin + "@demo", () -> {

@@ -177,7 +177,8 @@ public class DemoDataSeeder {
         accounts.open(demo, distributor.id(), "clerk", Set.of(Role.CLERK));
         admission.admitPartner(brand.id(), distributor.id(), demoChainWaiter);
         progress.say("the wine's journey, with a copy, a diversion and a recall");
-        demoGoodsJourney.travel(demo, new DemoGoodsJourney.Cast(brand.id(), distributor.id()), accounts::as, demoChainWaiter);
+        demoGoodsJourney.travel(
+                demo, new DemoGoodsJourney.Cast(brand.id(), distributor.id()), accounts::as, demoChainWaiter);
         accounts.issueKeys(demo);
         demo.write();
         LOG.log(Level.INFO, "demo data is ready: {0}", place.file());

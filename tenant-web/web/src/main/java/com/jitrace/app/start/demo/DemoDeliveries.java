@@ -14,7 +14,11 @@ class DemoDeliveries {
     private final DemoFreightForwarder demoFreightForwarder;
 
     @Inject
-    DemoDeliveries(DemoSupplierAgreements demoSupplierAgreements, DemoAccounts accounts, DemoTierGoods goods, DemoFreightForwarder demoFreightForwarder) {
+    DemoDeliveries(
+            DemoSupplierAgreements demoSupplierAgreements,
+            DemoAccounts accounts,
+            DemoTierGoods goods,
+            DemoFreightForwarder demoFreightForwarder) {
         this.demoSupplierAgreements = demoSupplierAgreements;
         this.accounts = accounts;
         this.goods = goods;

@@ -20,7 +20,8 @@ class DemoDistillery {
     private final DemoCityChecks checks;
 
     @Inject
-    DemoDistillery(DemoAccounts accounts, DemoDistilleryGoods goods, DemoCodeExport demoCodeExport, DemoCityChecks checks) {
+    DemoDistillery(
+            DemoAccounts accounts, DemoDistilleryGoods goods, DemoCodeExport demoCodeExport, DemoCityChecks checks) {
         this.accounts = accounts;
         this.goods = goods;
         this.demoCodeExport = demoCodeExport;

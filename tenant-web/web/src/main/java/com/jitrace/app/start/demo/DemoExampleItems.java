@@ -40,7 +40,8 @@ class DemoExampleItems {
                 movementService.record(new ReleaseGoodsCommand(all, DemoExampleProducts.LOT, Optional.of(HAMBURG))),
                 done);
         for (Example.Step step : example.steps()) {
-            RecordStepCommand command = new RecordStepCommand(all, pack.qualified(step.step().id()), Optional.of(HAMBURG));
+            RecordStepCommand command =
+                    new RecordStepCommand(all, pack.qualified(step.step().id()), Optional.of(HAMBURG));
             DemoGoodsJourney.move(
                     brand.id(), movementService.record(command, DemoExampleProducts.named(pack, step.values())), done);
         }

@@ -24,8 +24,8 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.supply.recall.RecallService;
-import com.jitrace.chain.entry.Act;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.RecallScope;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.ByteArrayInputStream;
@@ -133,7 +133,8 @@ public class DemoGoodsJourney {
             done.untilFinal(cast.brand(), authorisationService.authorise(distributor, scope()));
             move(
                     cast.brand(),
-                    movementService.record(new ReleaseGoodsCommand(new GoodsSelection.Range(ref, 0, 899), Optional.of(REIMS))),
+                    movementService.record(
+                            new ReleaseGoodsCommand(new GoodsSelection.Range(ref, 0, 899), Optional.of(REIMS))),
                     done);
             move(
                     cast.brand(),
@@ -141,7 +142,10 @@ public class DemoGoodsJourney {
                             new GoodsSelection.Range(recalled, 0, RECALLED_CODES - 1), Optional.of(REIMS))),
                     done);
             for (GoodsSelection.Range goods : List.of(delivered, deliveredAndRecalled, onTheWay)) {
-                move(cast.brand(), movementService.record(new ShipGoodsCommand(goods, distributor, Optional.of(REIMS))), done);
+                move(
+                        cast.brand(),
+                        movementService.record(new ShipGoodsCommand(goods, distributor, Optional.of(REIMS))),
+                        done);
             }
             if (codeCancellationService.cancel(ref, CANCELLED_FROM, CODES - 1)
                     instanceof CodeCancellationService.Waiting waiting) {
@@ -157,7 +161,8 @@ public class DemoGoodsJourney {
         done.untilFinal(cast.brand(), recall(recalled, persons));
         List<String[]> codes = demoCodeExport.lines(ref, persons, done);
         persons.as("brand-admin@demo", () -> {
-            demoMonthOfChecks.live(cast.brand(), codes.stream().map(row -> row[2]).toList(), done);
+            demoMonthOfChecks.live(
+                    cast.brand(), codes.stream().map(row -> row[2]).toList(), done);
             return true;
         });
         list(demo, codes, demoCodeExport.lines(recalled, persons, done));
@@ -174,7 +179,7 @@ public class DemoGoodsJourney {
         RecallService.Asking asking = persons.as(
                 "brand-admin@demo",
                 () -> recallService.ask(
-                        List.of(new Scope.OfBatch(ref)),
+                        List.of(new RecallScope.OfBatch(ref)),
                         new RecallNotice(
                                 "glass splinters were found in two bottles",
                                 "Do not drink it. Bring it back to the shop; you get your money back")));
@@ -187,7 +192,7 @@ public class DemoGoodsJourney {
     private AuthorisationService.Scope scope() {
         long now = clock.millis();
         return new AuthorisationService.Scope(
-                Set.of(Act.SHIP, Act.RECEIVE, Act.SELL, Act.RETURN),
+                Set.of(AuthorisedAct.SHIP, AuthorisedAct.RECEIVE, AuthorisedAct.SELL, AuthorisedAct.RETURN),
                 Set.of("*"),
                 Set.of("DE", "DK", "SE"),
                 now - Duration.ofDays(1).toMillis(),

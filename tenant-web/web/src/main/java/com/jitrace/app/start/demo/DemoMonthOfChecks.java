@@ -91,8 +91,8 @@ class DemoMonthOfChecks {
 
         void add(CheckedItem item, int daysAgo, String region, int times) {
             for (int i = 0; i < times; i++) {
-                checks.add(
-                        new CountedCheck(item, today - daysAgo, new CheckCountIncrement.Reader(region), "", nextSource()));
+                checks.add(new CountedCheck(
+                        item, today - daysAgo, new CheckCountIncrement.Reader(region), "", nextSource()));
             }
         }
 

@@ -72,7 +72,8 @@ class DemoPacks {
         }
     }
 
-    private List<DemoFile.ExampleItem> examples(Organisation brand, PackDescription pack, DemoGoodsJourney.ChainWait done) {
+    private List<DemoFile.ExampleItem> examples(
+            Organisation brand, PackDescription pack, DemoGoodsJourney.ChainWait done) {
         String login = ADMIN + "@demo";
         if (accounts.as(
                         login,
@@ -83,7 +84,8 @@ class DemoPacks {
         List<DemoFile.ExampleItem> made = new ArrayList<>();
         for (Example example : pack.examples()) {
             String ref = accounts.as(login, () -> items.make(brand, pack, example, done));
-            demoCodeExport.lines(ADMIN, ref, accounts::as, done)
+            demoCodeExport
+                    .lines(ADMIN, ref, accounts::as, done)
                     .forEach(row ->
                             made.add(new DemoFile.ExampleItem(pack.id(), example.name(), row[3], row[1], row[2])));
         }

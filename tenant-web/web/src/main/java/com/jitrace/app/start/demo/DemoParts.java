@@ -76,7 +76,11 @@ public class DemoParts {
         return demo.parts.stream().noneMatch(part -> part.state().equals("ASSEMBLED"));
     }
 
-    void make(DemoFile demo, DemoGoodsJourney.Cast cast, DemoGoodsJourney.InTheNameOf persons, DemoGoodsJourney.ChainWait done) {
+    void make(
+            DemoFile demo,
+            DemoGoodsJourney.Cast cast,
+            DemoGoodsJourney.InTheNameOf persons,
+            DemoGoodsJourney.ChainWait done) {
         DemoSupply.Way way = new DemoSupply.Way(
                 cast.distributor(),
                 organisationDirectory
@@ -155,7 +159,8 @@ public class DemoParts {
             DemoPartNumberSetup.Products products,
             DemoGoodsJourney.InTheNameOf persons,
             DemoGoodsJourney.ChainWait done) {
-        String ref = persons.as("brand-admin@demo", () -> demoGoodsJourney.order(cast, products.magnum(), LET_IN, done));
+        String ref =
+                persons.as("brand-admin@demo", () -> demoGoodsJourney.order(cast, products.magnum(), LET_IN, done));
         persons.as("brand-admin@demo", () -> {
             DemoGoodsJourney.move(
                     cast.brand(),
@@ -167,7 +172,8 @@ public class DemoParts {
         return demoCodeExport.lines(ref, persons, done);
     }
 
-    private void assemble(DemoGoodsJourney.Cast cast, String[] magnum, List<String> parts, DemoGoodsJourney.ChainWait done) {
+    private void assemble(
+            DemoGoodsJourney.Cast cast, String[] magnum, List<String> parts, DemoGoodsJourney.ChainWait done) {
         AssemblyService.Scanned scanned = new AssemblyService.Scanned(magnum[CODE], parts, List.of());
         DemoGoodsJourney.move(cast.brand(), assemblyService.assemble(scanned, true, Optional.of(REIMS)), done);
     }

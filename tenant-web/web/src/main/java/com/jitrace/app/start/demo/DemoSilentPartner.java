@@ -65,7 +65,12 @@ class DemoSilentPartner {
     }
 
     /** Ships goods of this batch, and confirms their delivery. */
-    void deliver(OrganisationId brand, String party, String ref, ShipGoodsCommand shipment, DemoGoodsJourney.ChainWait done) {
+    void deliver(
+            OrganisationId brand,
+            String party,
+            String ref,
+            ShipGoodsCommand shipment,
+            DemoGoodsJourney.ChainWait done) {
         DemoGoodsJourney.move(brand, movementService.record(shipment), done);
         done.until(() -> deliveryConfirmationService.confirm(party, ref).orElse(0L) > 0);
     }

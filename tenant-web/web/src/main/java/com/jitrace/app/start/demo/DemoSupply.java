@@ -46,7 +46,8 @@ public class DemoSupply {
      * @param measured the measured value of each piece; empty when the part number has no characteristics
      * @return the columns of their codes: item, gtin, code, link
      */
-    List<String[]> deliver(Way way, String product, List<String> measured, int pieces, DemoGoodsJourney.ChainWait done) {
+    List<String[]> deliver(
+            Way way, String product, List<String> measured, int pieces, DemoGoodsJourney.ChainWait done) {
         if (!(codeDrawService.draw(way.supplierParty(), product, pieces) instanceof CodeDrawService.Drawn drawn)) {
             throw new IllegalStateException("the demo's supplier may not draw codes of " + product);
         }

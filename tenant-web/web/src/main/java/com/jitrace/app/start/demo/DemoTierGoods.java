@@ -57,8 +57,8 @@ class DemoTierGoods {
         String ref = DemoGoodsJourney.order(codeOrderService, brand, product.id(), ITEMS, done);
         DemoGoodsJourney.move(
                 brand,
-                movementService.record(
-                        new ReleaseGoodsCommand(new GoodsSelection.Range(ref, 0, 1), lot(product, 1), Optional.of(WORKS))),
+                movementService.record(new ReleaseGoodsCommand(
+                        new GoodsSelection.Range(ref, 0, 1), lot(product, 1), Optional.of(WORKS))),
                 done);
         DemoGoodsJourney.move(
                 brand,
@@ -69,8 +69,8 @@ class DemoTierGoods {
     }
 
     RecordingResult supply(List<String> codes, String customerParty) {
-        return movementService.record(
-                new ShipGoodsCommand(new GoodsSelection.Codes(codes.subList(0, SUPPLIED)), customerParty, Optional.of(WORKS)));
+        return movementService.record(new ShipGoodsCommand(
+                new GoodsSelection.Codes(codes.subList(0, SUPPLIED)), customerParty, Optional.of(WORKS)));
     }
 
     boolean hasShipped() {

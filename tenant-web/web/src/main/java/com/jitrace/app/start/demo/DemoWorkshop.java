@@ -49,7 +49,9 @@ class DemoWorkshop {
         accounts.open(demo, workshop, "workshop", Set.of(Role.DISTRIBUTOR));
         GoodsSelection spare = new GoodsSelection.Codes(List.of(swap.newBattery()));
         DemoGoodsJourney.move(
-                brand, accounts.as(brandLogin, () -> movementService.record(new ShipGoodsCommand(spare, party, PLACE))), done);
+                brand,
+                accounts.as(brandLogin, () -> movementService.record(new ShipGoodsCommand(spare, party, PLACE))),
+                done);
         // each step is refused until the one before it is in the other organisation's read model
         done.until(() -> accounts.as(LOGIN, () -> movementService.record(new ReceiveGoodsCommand(spare, PLACE)))
                 instanceof RecordingResult.Waiting);

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.chain;
 
-import com.jitrace.chain.adapter.http.Answer;
-import com.jitrace.chain.adapter.http.ReadInterface;
+import com.jitrace.chain.adapter.http.ChainHttpApi;
+import com.jitrace.chain.adapter.http.HttpAnswer;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
@@ -16,12 +16,12 @@ public class ChainServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
     @Inject
-    private transient ReadInterface chain;
+    private transient ChainHttpApi chain;
 
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         String path = request.getServletPath() + Objects.requireNonNullElse(request.getPathInfo(), "");
-        Answer answer = chain.answer(
+        HttpAnswer answer = chain.answer(
                 "GET",
                 path,
                 Objects.requireNonNullElse(request.getQueryString(), ""),

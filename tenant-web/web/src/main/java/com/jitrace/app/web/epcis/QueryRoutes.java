@@ -2,10 +2,10 @@ package com.jitrace.app.web.epcis;
 
 import com.jitrace.app.exchange.epcis.format.EpcisDocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisException;
+import com.jitrace.app.exchange.epcis.query.EpcisEventQuery;
 import com.jitrace.app.exchange.epcis.query.EpcisNamedQueryService;
 import com.jitrace.app.exchange.epcis.query.EpcisQueryService;
 import com.jitrace.app.exchange.epcis.query.EventPage;
-import com.jitrace.app.exchange.epcis.query.EpcisEventQuery;
 import com.jitrace.app.exchange.epcis.store.EpcisIndexedField;
 import com.jitrace.app.exchange.epcis.subscription.EpcisSubscriptionService;
 import com.jitrace.app.json.JsonFactory;

@@ -22,7 +22,8 @@ public class RequestMetricsFilter implements Filter {
     private final RandomGenerator random;
 
     @Inject
-    RequestMetricsFilter(RequestDurationMetrics requestDurationMetrics, RequestsInFlight inFlight, RandomGenerator random) {
+    RequestMetricsFilter(
+            RequestDurationMetrics requestDurationMetrics, RequestsInFlight inFlight, RandomGenerator random) {
         this.requestDurationMetrics = requestDurationMetrics;
         this.inFlight = inFlight;
         this.random = random;
@@ -47,7 +48,8 @@ public class RequestMetricsFilter implements Filter {
             chain.doFilter(request, response);
         } finally {
             inFlight.leave();
-            requestDurationMetrics.add(((HttpServletRequest) request).getRequestURI(), answer.getStatus(), System.nanoTime() - begun);
+            requestDurationMetrics.add(
+                    ((HttpServletRequest) request).getRequestURI(), answer.getStatus(), System.nanoTime() - begun);
         }
     }
 

@@ -16,12 +16,14 @@ class SlotGauges implements MetricSource {
         add(registry, "jitrace_slots_waiting", "Requests that wait for a slot", MemoryWorkSlots::waiting);
     }
 
-    private static void add(PrometheusRegistry registry, String name, String help, ToIntFunction<MemoryWorkSlots> value) {
+    private static void add(
+            PrometheusRegistry registry, String name, String help, ToIntFunction<MemoryWorkSlots> value) {
         GaugeWithCallback.builder()
                 .name(name)
                 .help(help)
                 .labelNames("work")
-                .callback(gauge -> MemoryWorkSlots.known().forEach(some -> gauge.call(value.applyAsInt(some), some.kind())))
+                .callback(gauge ->
+                        MemoryWorkSlots.known().forEach(some -> gauge.call(value.applyAsInt(some), some.kind())))
                 .register(registry);
     }
 }

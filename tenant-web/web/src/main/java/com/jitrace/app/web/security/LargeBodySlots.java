@@ -1,7 +1,7 @@
 package com.jitrace.app.web.security;
 
-import com.jitrace.app.limit.ReadMemoryBudget;
 import com.jitrace.app.limit.MemoryWorkSlots;
+import com.jitrace.app.limit.ReadMemoryBudget;
 
 /**
  * Slots for requests that bring a photo or a table. Such a body is in memory while it waits for the slot of its work, so the number of bodies needs
@@ -18,7 +18,8 @@ final class LargeBodySlots {
 
     LargeBodySlots(long heapBytes) {
         long spare = Math.max(1, heapBytes - ReadMemoryBudget.SERVER_BYTES);
-        ofCallers = new MemoryWorkSlots("large requests", (int) Math.ceilDiv(spare, HEAP_BYTES_PER_CALLER), WAIT_MILLIS_MAX);
+        ofCallers = new MemoryWorkSlots(
+                "large requests", (int) Math.ceilDiv(spare, HEAP_BYTES_PER_CALLER), WAIT_MILLIS_MAX);
         ofVisitors = new MemoryWorkSlots(
                 "large requests of visitors", (int) Math.ceilDiv(spare, HEAP_BYTES_PER_VISITOR), WAIT_MILLIS_MAX);
     }

@@ -84,7 +84,8 @@ public final class ProblemWriter {
         Optional<String> chosen = Optional.ofNullable(request.getParameter("lang"));
         Optional<String> accepted = Optional.ofNullable(request.getHeader("Accept-Language"));
         return Languages.isForConsumers(key + ".title")
-                        && !SecurityHeaders.isConsole(RequestRuleInput.from(request).path())
+                        && !SecurityHeaders.isConsole(
+                                RequestRuleInput.from(request).path())
                 ? Texts.forConsumer(chosen, accepted)
                 : Texts.in(Language.choose(chosen, accepted));
     }

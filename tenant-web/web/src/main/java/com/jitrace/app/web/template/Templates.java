@@ -1,7 +1,7 @@
 package com.jitrace.app.web.template;
 
 import com.jitrace.app.sync.chainstatus.PublicChainFacts;
-import com.jitrace.chain.adapter.http.ReadInterface;
+import com.jitrace.chain.adapter.http.ChainHttpApi;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
@@ -28,10 +28,15 @@ public class Templates {
     private final PublicChainFacts chain;
     private final LegalLinks legal;
     private final PageLegalRequirements pageLegalRequirements;
-    private final ReadInterface reads;
+    private final ChainHttpApi reads;
 
     @Inject
-    Templates(StaticFiles files, PublicChainFacts chain, LegalLinks legal, PageLegalRequirements pageLegalRequirements, ReadInterface reads) {
+    Templates(
+            StaticFiles files,
+            PublicChainFacts chain,
+            LegalLinks legal,
+            PageLegalRequirements pageLegalRequirements,
+            ChainHttpApi reads) {
         this.reads = reads;
         this.pageLegalRequirements = pageLegalRequirements;
         this.legal = legal;
@@ -45,7 +50,12 @@ public class Templates {
             throws IOException {
         Map<String, Object> parameters = new HashMap<>(values);
         TemplateContext parts = new TemplateContext(
-                request, files, panel -> panels.html(panel, request, response), chain, pageLegalRequirements, reads.isClosed());
+                request,
+                files,
+                panel -> panels.html(panel, request, response),
+                chain,
+                pageLegalRequirements,
+                reads.isClosed());
         parameters.put("parts", parts);
         parameters.put("legal", legal);
         StringOutput html = new StringOutput(USUAL_PAGE_CHARACTERS);

@@ -48,7 +48,9 @@ class DocumentFormsIT extends TabletTrade {
                                 .the(EpcisEventRepository.class)
                                 .append(
                                         List.of(new EpcisEventRepository.NewEvent(
-                                                new ValidatedEpcisEvent(text, EpcisEventHash.id(earlier), earlier, false), 0)),
+                                                new ValidatedEpcisEvent(
+                                                        text, EpcisEventHash.id(earlier), earlier, false),
+                                                0)),
                                         0));
         assertThat(MAKER.captured(text).getInt("repeated")).isOne();
     }

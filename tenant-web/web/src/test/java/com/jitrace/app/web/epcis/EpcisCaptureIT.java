@@ -28,7 +28,7 @@ import com.jitrace.app.web.testing.Reply;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestPartner;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.LogTree;
+import com.jitrace.chain.merkle.MerkleLogTree;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -282,8 +282,8 @@ class EpcisCaptureIT {
         Hash root = Hash.hex(JsonFactory.read(proof.getJsonObject("entry").getString("leaf"))
                 .getJsonObject("body")
                 .getString("doc"));
-        assertThat(LogTree.includes(
-                        root, 2, 1, LogTree.leafHash(commitment.bytes()), Hash.split(proof.getString("path"))))
+        assertThat(MerkleLogTree.includes(
+                        root, 2, 1, MerkleLogTree.leafHash(commitment.bytes()), Hash.split(proof.getString("path"))))
                 .isTrue();
     }
 

@@ -31,7 +31,10 @@ class EpcisKillsIT {
     private static final int PLACES = 22;
 
     private static final Set<String> WRITERS = Set.of(
-            "EpcisCaptureService.start", "RunningEpcisCapture.change", "DeferredCommit.commit", "EventAnchorTask.advanceOne");
+            "EpcisCaptureService.start",
+            "RunningEpcisCapture.change",
+            "DeferredCommit.commit",
+            "EventAnchorTask.advanceOne");
     private static final TestBrand BRAND = TestBrand.fresh("Killed");
     private static final String DEALER = EpcisEvent.PARTY_URN + BRAND.partner().party;
     private static final TestEpcis MAKER = new TestEpcis(BRAND.admin);

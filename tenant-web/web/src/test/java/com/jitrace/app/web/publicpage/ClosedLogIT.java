@@ -6,8 +6,8 @@ import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.TestBrand;
-import com.jitrace.chain.adapter.http.LoneServer;
-import com.jitrace.chain.adapter.http.ReadInterface;
+import com.jitrace.chain.adapter.http.ChainHttpApi;
+import com.jitrace.chain.adapter.http.StandaloneHttpServer;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.node.Node;
 import java.util.ArrayList;
@@ -40,8 +40,8 @@ class ClosedLogIT {
         }
         APPLICATION.settleAndPublish();
 
-        ReadInterface closed = new ReadInterface((Node) APPLICATION.the(ChainGateway.class), token -> false);
-        try (LoneServer server = new LoneServer(closed, 0)) {
+        ChainHttpApi closed = new ChainHttpApi((Node) APPLICATION.the(ChainGateway.class), token -> false);
+        try (StandaloneHttpServer server = new StandaloneHttpServer(closed, 0)) {
             String address = "http://127.0.0.1:" + server.port();
             for (String since : trusted) {
                 assertThat(FactCheckers.check(address, "--since", since))

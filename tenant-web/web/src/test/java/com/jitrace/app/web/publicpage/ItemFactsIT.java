@@ -19,12 +19,12 @@ import com.jitrace.app.web.testing.SampleFiles;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestPartner;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Note;
+import com.jitrace.chain.entry.NoteStatement;
+import com.jitrace.chain.gateway.BatchOutcome;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.Outcome;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.proof.FactCheck;
 import com.jitrace.chain.proof.LooseJsonReader;
+import com.jitrace.chain.proof.PublishedFactVerifier;
 import jakarta.json.Json;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
@@ -236,8 +236,9 @@ class ItemFactsIT {
                     .allSatisfy(said -> assertThat(said).startsWith("1 ").contains("not proved: facts: "));
         }
         CanonicalJson parsed = LooseJsonReader.read(good.toString().getBytes(StandardCharsets.UTF_8));
-        FactCheck.checkFiles(path -> Optional.of(ApiClient.VISITOR.get(path).bytes()), parsed);
-        assertThatThrownBy(() -> FactCheck.checkFiles(path -> Optional.of(report), parsed))
+        PublishedFactVerifier.checkFiles(
+                path -> Optional.of(ApiClient.VISITOR.get(path).bytes()), parsed);
+        assertThatThrownBy(() -> PublishedFactVerifier.checkFiles(path -> Optional.of(report), parsed))
                 .hasMessageContaining("file.picture is not the file");
     }
 
@@ -253,7 +254,8 @@ class ItemFactsIT {
                 .getString("leaf");
         Outbox outbox = APPLICATION.the(Outbox.class);
         Databases databases = APPLICATION.the(Databases.class);
-        Note copy = new Note(JsonFactory.read(note).getJsonObject("body").getString("doc"));
+        NoteStatement copy =
+                new NoteStatement(JsonFactory.read(note).getJsonObject("body").getString("doc"));
         long row = databases.inTransaction(
                 partner.organisation.id(), () -> outbox.addAgain(partner.organisation.id(), partner.party, copy));
         APPLICATION.settleAndPublish();
@@ -261,7 +263,7 @@ class ItemFactsIT {
                 .inTransaction(partner.organisation.id(), () -> outbox.certified(row))
                 .orElseThrow()
                 .batchId();
-        long leaf = ((Outcome.Final) APPLICATION.the(ChainGateway.class).outcome(batch)).firstIndex() + 1;
+        long leaf = ((BatchOutcome.Final) APPLICATION.the(ChainGateway.class).outcome(batch)).firstIndex() + 1;
 
         databases.of(
                 BRAND.organisation.id(),

@@ -8,12 +8,12 @@ import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Reply;
 import com.jitrace.chain.checkpoint.Genesis;
-import com.jitrace.chain.epoch.Succession;
+import com.jitrace.chain.epoch.ValidatorSuccession;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.proof.AnswerCheck;
-import com.jitrace.chain.proof.Label;
+import com.jitrace.chain.proof.CheckpointSigners;
 import com.jitrace.chain.proof.LooseJsonReader;
-import com.jitrace.chain.proof.Signers;
+import com.jitrace.chain.proof.PrintedItemLabel;
+import com.jitrace.chain.proof.VerdictProofVerifier;
 import jakarta.json.Json;
 import java.io.File;
 import java.io.IOException;
@@ -39,9 +39,11 @@ final class ReleasedCheckers {
                 .get("items/" + batch.gtin() + "/" + batch.code(index))
                 .expect(200);
         VerdictProofBuilder verdictProofBuilder = TestApplication.running().the(VerdictProofBuilder.class);
-        Signers signers = new Signers(
-                Genesis.parse(verdictProofBuilder.genesis()), Succession.parse(verdictProofBuilder.succession()));
-        AnswerCheck.check(signers, LooseJsonReader.read(answer.bytes()), new Label("", batch.code(index)));
+        CheckpointSigners signers = new CheckpointSigners(
+                Genesis.parse(verdictProofBuilder.genesis()),
+                ValidatorSuccession.parse(verdictProofBuilder.succession()));
+        VerdictProofVerifier.check(
+                signers, LooseJsonReader.read(answer.bytes()), new PrintedItemLabel("", batch.code(index)));
 
         assertThat(Hash.over(Files.readAllBytes(VERIFIER)).hex())
                 .as("the verifier has changed: keep a copy of the released one for this test")

@@ -21,7 +21,7 @@ import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestPartner;
-import com.jitrace.chain.entry.OwnersWord;
+import com.jitrace.chain.entry.OwnerSignedStatement;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -185,7 +185,7 @@ class WarningsEverywhereIT {
         scene("sold", wine.code(0), "SOLD blue");
         OwnerScenes.registers(wine.code(1));
         scene("owned", wine.code(1), "SOLD amber");
-        TestOwner.done(OwnerScenes.registers(wine.code(2)).say(OwnersWord.Kind.STOLEN));
+        TestOwner.done(OwnerScenes.registers(wine.code(2)).say(OwnerSignedStatement.Kind.STOLEN));
         scene("stolen from its owner", wine.code(2), "STOLEN red");
         markCode(brand, wine.code(3), CodeCopyMark.COPIED);
         scene("sold, code COPIED", wine.code(3), "SOLD red");

@@ -12,7 +12,7 @@ import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.Reply;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestPartner;
-import com.jitrace.launcher.process.Deadline;
+import com.jitrace.launcher.process.DeadlinePoller;
 import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.util.Arrays;
@@ -75,7 +75,7 @@ class FinalForBothIT {
 
     private static Reply beforeProjection(Supplier<Reply> request) {
         CompletableFuture<Reply> reply = CompletableFuture.supplyAsync(request);
-        assertThat(Deadline.await(Duration.ofMinutes(1), () -> reply.isDone() || aRequestWaits()))
+        assertThat(DeadlinePoller.await(Duration.ofMinutes(1), () -> reply.isDone() || aRequestWaits()))
                 .isTrue();
         APPLICATION.the(Projector.class).round();
         return reply.join();

@@ -3,10 +3,10 @@ package com.jitrace.app.web.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import com.jitrace.app.limit.NoFreeSlotException;
 import com.jitrace.app.limit.MemoryWorkSlots;
+import com.jitrace.app.limit.NoFreeSlotException;
 import com.jitrace.app.sync.chainstatus.ChainUnavailableException;
-import com.jitrace.chain.gateway.Standstill;
+import com.jitrace.chain.gateway.ChainStandstill;
 import jakarta.servlet.ServletException;
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ExceptionResponsesTest {
     @Test
     void aStandstillIs503WithItsReasonAndWhenToTryAgainHoweverDeepItLies() {
-        ChainUnavailableException still = new ChainUnavailableException(new Standstill.TooFewHeard(2, 4, 3));
+        ChainUnavailableException still = new ChainUnavailableException(new ChainStandstill.TooFewHeard(2, 4, 3));
         HttpRefusal refusal = ExceptionResponses.explain(new ServletException(new IllegalStateException(still)), true);
         assertThat(refusal.problem().status()).isEqualTo(503);
         assertThat(refusal.problem().code()).isEqualTo("STANDSTILL");

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.testing;
 
 import com.jitrace.app.web.security.signin.AccountIdentityStore;
-import com.jitrace.chain.adapter.http.ReadInterface;
+import com.jitrace.chain.adapter.http.ChainHttpApi;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.node.Node;
 import jakarta.enterprise.context.RequestScoped;
@@ -34,7 +34,7 @@ class ContainerServices {
 
     @Produces
     @Singleton
-    static ReadInterface chainReads(ChainGateway chain) {
-        return new ReadInterface((Node) chain);
+    static ChainHttpApi chainReads(ChainGateway chain) {
+        return new ChainHttpApi((Node) chain);
     }
 }

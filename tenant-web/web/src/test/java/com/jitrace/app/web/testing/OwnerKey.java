@@ -4,8 +4,8 @@ import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnableItemFinder;
 import com.jitrace.app.consumer.ownership.OwnerRequest;
 import com.jitrace.app.testing.TestApplication;
-import com.jitrace.chain.entry.Claim;
-import com.jitrace.chain.merkle.Tag;
+import com.jitrace.chain.entry.OwnerClaimStatement;
+import com.jitrace.chain.merkle.DomainSeparationTag;
 import com.jitrace.chain.signing.SecretKey;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -55,8 +55,8 @@ public record OwnerKey(String code, SecretKey secret) {
         OwnableItem item = owner.item();
         Body hidden = Body.of("inner", hiddenCode);
         owner.post("claims/checks", hidden).expect(204);
-        String sig =
-                owner.sign(Tag.CLAIM.before(Claim.signed(item.chain(), item.name(), owner.key(), item.sequence())));
+        String sig = owner.sign(DomainSeparationTag.CLAIM.before(
+                OwnerClaimStatement.signed(item.chain(), item.name(), owner.key(), item.sequence())));
         String today = LocalDate.now(TestApplication.running().clock()).toString();
         owner.post(
                         "claims",

@@ -24,7 +24,10 @@ final class CaptureEventSorter {
     private final Set<Integer> moved;
 
     CaptureEventSorter(
-            OpenEventRepository openEventRepository, RunningEpcisCapture capture, EpcisCaptureRepository rows, long now) {
+            OpenEventRepository openEventRepository,
+            RunningEpcisCapture capture,
+            EpcisCaptureRepository rows,
+            long now) {
         this.capture = capture;
         this.rows = rows;
         this.now = now;

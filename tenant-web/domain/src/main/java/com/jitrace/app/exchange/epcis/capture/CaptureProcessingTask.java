@@ -6,8 +6,8 @@ import com.jitrace.app.exchange.epcis.step.EpcisStepPlan;
 import com.jitrace.app.exchange.epcis.step.EpcisStepPlanner;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
-import com.jitrace.app.limit.ReadMemoryBudget;
 import com.jitrace.app.limit.MemoryWorkSlots;
+import com.jitrace.app.limit.ReadMemoryBudget;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.CursorRepository;
@@ -63,7 +63,8 @@ class CaptureProcessingTask implements EpcisTask {
 
     @Override
     public Progress advance(OrganisationId organisation) {
-        Optional<RunningEpcisCapture> oldest = unitOfWork.readDatabaseOf(organisation, captureJobRepository::oldestOpen);
+        Optional<RunningEpcisCapture> oldest =
+                unitOfWork.readDatabaseOf(organisation, captureJobRepository::oldestOpen);
         if (oldest.isEmpty()) {
             return Progress.IDLE;
         }

@@ -47,7 +47,8 @@ class EpcisAnchorRepository {
                 .getFirst();
     }
 
-    void insert(long first, RunningEpcisCapture capture, EpcisEventCommitments commitments, List<ValidatedEpcisEvent> all) {
+    void insert(
+            long first, RunningEpcisCapture capture, EpcisEventCommitments commitments, List<ValidatedEpcisEvent> all) {
         Sql.of(
                         "INSERT INTO epcis_anchor (first_event, capture, account_id, seed, leaves) VALUES (?)",
                         List.of(

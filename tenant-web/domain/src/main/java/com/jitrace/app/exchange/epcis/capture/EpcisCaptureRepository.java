@@ -2,9 +2,9 @@ package com.jitrace.app.exchange.epcis.capture;
 
 import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
-import com.jitrace.app.exchange.epcis.step.EpcisStepPlan;
-import com.jitrace.app.exchange.epcis.step.EpcisHoldReason;
 import com.jitrace.app.exchange.epcis.step.EpcisEventStep;
+import com.jitrace.app.exchange.epcis.step.EpcisHoldReason;
+import com.jitrace.app.exchange.epcis.step.EpcisStepPlan;
 import com.jitrace.app.exchange.epcis.step.NoMovementReason;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.exchange.epcis.store.LargeRowInsertRepository;
@@ -121,7 +121,9 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
                         "SELECT event_id, declares_error FROM epcis_pending WHERE capture = ? AND ?",
                         number,
                         atPlacesOf(steps))
-                .list(session, row -> ValidatedEpcisEvent.key(row.getString("event_id"), row.getBoolean("declares_error")));
+                .list(
+                        session,
+                        row -> ValidatedEpcisEvent.key(row.getString("event_id"), row.getBoolean("declares_error")));
     }
 
     void markStoredBefore(Collection<Integer> places) {

@@ -1,12 +1,12 @@
 package com.jitrace.app.exchange.epcis.capture;
 
 import com.jitrace.app.exchange.epcis.format.EpcisDocument;
-import com.jitrace.app.exchange.epcis.format.EpcisException;
 import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
+import com.jitrace.app.exchange.epcis.format.EpcisException;
 import com.jitrace.app.exchange.epcis.format.LimitedDocumentStream;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
-import com.jitrace.app.limit.ReadMemoryBudget;
 import com.jitrace.app.limit.MemoryWorkSlots;
+import com.jitrace.app.limit.ReadMemoryBudget;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -35,7 +35,8 @@ public class EpcisCaptureService {
     static final long STORED_CHARACTERS_MAX = 20_000_000_000L;
     private static final int ERRORS_IN_LISTS_MAX = 3;
     static final int HEAP_BYTES_PER_BYTE = 4;
-    private static final MemoryWorkSlots READERS = new MemoryWorkSlots("EPCIS documents", WorkKind.EPCIS.threads(), 20_000);
+    private static final MemoryWorkSlots READERS =
+            new MemoryWorkSlots("EPCIS documents", WorkKind.EPCIS.threads(), 20_000);
 
     /** @param event its eventID */
     public record OfOneEvent(EpcisCapture capture, String event) {}

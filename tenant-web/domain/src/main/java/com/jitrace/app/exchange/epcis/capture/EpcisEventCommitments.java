@@ -4,8 +4,8 @@ import com.jitrace.app.exchange.epcis.format.EpcisEventHash;
 import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.LogTree;
-import com.jitrace.chain.merkle.Opening;
+import com.jitrace.chain.merkle.MerkleLogTree;
+import com.jitrace.chain.merkle.SaltedOpening;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 record EpcisEventCommitments(String seed) {
     byte[] salt(int index) {
         return Arrays.copyOf(
-                Hash.over((seed + " " + index).getBytes(StandardCharsets.UTF_8)).bytes(), Opening.SALT_BYTES);
+                Hash.over((seed + " " + index).getBytes(StandardCharsets.UTF_8)).bytes(), SaltedOpening.SALT_BYTES);
     }
 
     List<Hash> leaves(List<ValidatedEpcisEvent> events) {
@@ -25,9 +25,10 @@ record EpcisEventCommitments(String seed) {
     }
 
     private Hash leaf(int index, ValidatedEpcisEvent event) {
-        CanonicalJson value =
-                CanonicalJson.EMPTY.with("body", EpcisEventHash.sha256(event.text())).with("event", event.hash());
-        return LogTree.leafHash(
-                new Opening(salt(index), value.canonical()).commitment().bytes());
+        CanonicalJson value = CanonicalJson.EMPTY
+                .with("body", EpcisEventHash.sha256(event.text()))
+                .with("event", event.hash());
+        return MerkleLogTree.leafHash(
+                new SaltedOpening(salt(index), value.canonical()).commitment().bytes());
     }
 }

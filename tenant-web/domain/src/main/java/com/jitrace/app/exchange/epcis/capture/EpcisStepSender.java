@@ -1,8 +1,8 @@
 package com.jitrace.app.exchange.epcis.capture;
 
 import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
-import com.jitrace.app.exchange.epcis.step.EpcisStepRecorder;
 import com.jitrace.app.exchange.epcis.step.EpcisEventStep;
+import com.jitrace.app.exchange.epcis.step.EpcisStepRecorder;
 import com.jitrace.app.exchange.epcis.store.CapturedEntryRepository;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -45,7 +45,8 @@ class EpcisStepSender {
 
     /** False when no step is left. */
     boolean sendNext(RunningEpcisCapture capture) {
-        List<EpcisEventStep> wave = unitOfWork.inTransaction(() -> capture.rows().nextWave());
+        List<EpcisEventStep> wave =
+                unitOfWork.inTransaction(() -> capture.rows().nextWave());
         for (List<EpcisEventStep> group : epcisStepRecorder.groups(wave).stream()
                 .limit(GROUPS_PER_TURN_MAX)
                 .toList()) {
@@ -96,7 +97,8 @@ class EpcisStepSender {
         int sending = together.getFirst().sending();
         List<Long> submissions =
                 together.stream().map(CaptureJobRepository.Sent::submission).toList();
-        List<EpcisEventStep> steps = unitOfWork.inTransaction(() -> capture.rows().sentSteps(sending));
+        List<EpcisEventStep> steps =
+                unitOfWork.inTransaction(() -> capture.rows().sentSteps(sending));
         Map<String, Long> entries = unitOfWork.inTransaction(() -> capturedEntryRepository.of(submissions));
         String refusal = together.stream()
                 .map(CaptureJobRepository.Sent::refusal)

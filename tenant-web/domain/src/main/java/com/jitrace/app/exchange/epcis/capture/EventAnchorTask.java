@@ -7,9 +7,9 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.chain.entry.Note;
+import com.jitrace.chain.entry.NoteStatement;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.LogTree;
+import com.jitrace.chain.merkle.MerkleLogTree;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -52,7 +52,8 @@ class EventAnchorTask implements EpcisTask {
     public Progress advance(OrganisationId organisation) {
         List<DueAnchor> open = unitOfWork.readDatabaseOf(
                 organisation,
-                () -> epcisAnchorRepository.due(signingPartyFinder.areAllowed(), unitOfWork.now(), ANCHORS_PER_TURN_MAX));
+                () -> epcisAnchorRepository.due(
+                        signingPartyFinder.areAllowed(), unitOfWork.now(), ANCHORS_PER_TURN_MAX));
         Progress progress = open.isEmpty() ? Progress.IDLE : Progress.WAITS_FOR_CHAIN;
         for (DueAnchor anchor : open) {
             if (!anchor.onItsWay()) {
@@ -82,8 +83,8 @@ class EventAnchorTask implements EpcisTask {
                             author.get(),
                             "epcis",
                             who,
-                            List.of(new Note(
-                                    LogTree.rootOfHashes(Hash.split(leaves)).hex()))));
+                            List.of(new NoteStatement(MerkleLogTree.rootOfHashes(Hash.split(leaves))
+                                    .hex()))));
             return;
         }
         Optional<Outbox.Certified> certified = outbox.certified(anchor.submission());

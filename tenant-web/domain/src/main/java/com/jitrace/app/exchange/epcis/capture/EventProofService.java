@@ -6,10 +6,10 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.chain.gateway.BatchOutcome;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.Outcome;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.LogTree;
+import com.jitrace.chain.merkle.MerkleLogTree;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
@@ -62,9 +62,9 @@ public class EventProofService {
                 .add("salt", HexFormat.of().formatHex(anchor.commitments().salt(index)))
                 .add("index", index)
                 .add("size", anchor.leaves().size())
-                .add("path", Hash.joined(LogTree.inclusion(anchor.leaves(), index)));
+                .add("path", Hash.joined(MerkleLogTree.inclusion(anchor.leaves(), index)));
         // a note is the only entry of its batch, and follows the batch's own leaf
-        return !anchor.batch().isEmpty() && chain.outcome(anchor.batch()) instanceof Outcome.Final certified
+        return !anchor.batch().isEmpty() && chain.outcome(anchor.batch()) instanceof BatchOutcome.Final certified
                 ? withEntry(proof, certified.firstIndex() + 1)
                 : proof;
     }

@@ -120,7 +120,11 @@ class OpenEventRepository {
     }
 
     /** The earlier rows of a waiting event become copies without its text. */
-    void add(RunningEpcisCapture capture, List<EpcisHoldReason> holds, Map<Integer, ValidatedEpcisEvent> events, long now) {
+    void add(
+            RunningEpcisCapture capture,
+            List<EpcisHoldReason> holds,
+            Map<Integer, ValidatedEpcisEvent> events,
+            long now) {
         List<List<Object>> rows = new ArrayList<>();
         List<String> waiting = new ArrayList<>();
         for (EpcisHoldReason hold : holds) {
@@ -193,7 +197,8 @@ class OpenEventRepository {
             capture.warn(
                     some.stream()
                             .flatMap(row -> remarks.apply(row).stream()
-                                    .map(remark -> new EpcisEventFault(row.hold().place(), remark.code(), remark.detail())))
+                                    .map(remark ->
+                                            new EpcisEventFault(row.hold().place(), remark.code(), remark.detail())))
                             .toList(),
                     now);
         });

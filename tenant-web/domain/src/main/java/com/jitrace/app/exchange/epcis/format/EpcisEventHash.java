@@ -94,7 +94,8 @@ public final class EpcisEventHash {
     static String preHash(EpcisEvent event) {
         return preHash(
                 event,
-                new EpcisEventHash(ExtensionNamespaces.asDeclared(event), link -> Epc.canonical(Epc.withNumericKeys(link))));
+                new EpcisEventHash(
+                        ExtensionNamespaces.asDeclared(event), link -> Epc.canonical(Epc.withNumericKeys(link))));
     }
 
     private static String preHash(EpcisEvent event, EpcisEventHash hash) {

@@ -34,7 +34,10 @@ public record ValidatedEpcisEvent(String text, String id, String hash, boolean d
         return text.contains(ExtensionNamespaces.MASTER_DATA + ":\"") || Epc.hasShortName(text)
                 ? Optional.of(EpcisEventHash.earlier(event()))
                         .map(other -> new ValidatedEpcisEvent(
-                                text, id.equals(EpcisEventHash.id(hash)) ? EpcisEventHash.id(other) : id, other, declaresError))
+                                text,
+                                id.equals(EpcisEventHash.id(hash)) ? EpcisEventHash.id(other) : id,
+                                other,
+                                declaresError))
                 : Optional.empty();
     }
 }

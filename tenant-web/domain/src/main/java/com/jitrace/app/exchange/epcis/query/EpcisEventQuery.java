@@ -3,8 +3,8 @@ package com.jitrace.app.exchange.epcis.query;
 import com.jitrace.app.exchange.epcis.format.CbvVocabulary;
 import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
-import com.jitrace.app.exchange.epcis.format.EpcisException;
 import com.jitrace.app.exchange.epcis.format.EpcisEventHash;
+import com.jitrace.app.exchange.epcis.format.EpcisException;
 import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
 import com.jitrace.app.exchange.epcis.store.EpcisIndexedField;
 import jakarta.json.JsonObject;
@@ -137,8 +137,8 @@ public final class EpcisEventQuery {
             throw wrong(name + " is no parameter that this server knows. Master data cannot be queried.");
         }
         if (name.equals("EQ_eventID")) {
-            values.forEach(
-                    id -> eventKeys.addAll(List.of(ValidatedEpcisEvent.key(id, false), ValidatedEpcisEvent.key(id, true))));
+            values.forEach(id ->
+                    eventKeys.addAll(List.of(ValidatedEpcisEvent.key(id, false), ValidatedEpcisEvent.key(id, true))));
             return;
         }
         if (name.equals("EQ_action") && !Set.of("ADD", "OBSERVE", "DELETE").containsAll(values)) {

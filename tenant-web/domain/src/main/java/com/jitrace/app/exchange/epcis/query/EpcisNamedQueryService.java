@@ -28,7 +28,8 @@ public class EpcisNamedQueryService {
 
     public NamedQuery save(String name, JsonObject definition) {
         if (!name.matches("\\w[\\w.-]{0,99}")) {
-            throw EpcisEventQuery.wrong("The name of a query has 1 to 100 letters, digits, dots, hyphens and underscores.");
+            throw EpcisEventQuery.wrong(
+                    "The name of a query has 1 to 100 letters, digits, dots, hyphens and underscores.");
         }
         EpcisEventQuery unused = new EpcisEventQuery(EpcisEventQuery.parameters(definition), link -> List.of());
         return unitOfWork.inTransaction(() -> {

@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.epcis.step;
 
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import java.util.Optional;
 import java.util.Set;
 
@@ -10,58 +10,66 @@ final class EpcisActMapping {
 
     private EpcisActMapping() {}
 
-    static Optional<Act> of(EpcisEvent event) {
+    static Optional<AuthorisedAct> of(EpcisEvent event) {
         return switch (event.word("type") + " " + event.word("action")) {
             case "AggregationEvent ADD" ->
                 Optional.of(
                         event.word("bizStep").equals("shipping")
                                         && !event.values("destinationList").isEmpty()
-                                ? Act.SHIP
-                                : Act.PACK);
+                                ? AuthorisedAct.SHIP
+                                : AuthorisedAct.PACK);
             case "AggregationEvent OBSERVE" ->
-                ofBizStep(event).filter(Set.of(Act.SHIP, Act.RECEIVE, Act.RETURN, Act.CORRECT)::contains);
-            case "AggregationEvent DELETE" -> Optional.of(Act.UNPACK);
-            case "AssociationEvent ADD" -> Optional.of(Act.ASSEMBLE);
-            case "AssociationEvent DELETE" -> Optional.of(Act.DISASSEMBLE);
+                ofBizStep(event)
+                        .filter(
+                                Set.of(
+                                        AuthorisedAct.SHIP,
+                                        AuthorisedAct.RECEIVE,
+                                        AuthorisedAct.RETURN,
+                                        AuthorisedAct.CORRECT)::contains);
+            case "AggregationEvent DELETE" -> Optional.of(AuthorisedAct.UNPACK);
+            case "AssociationEvent ADD" -> Optional.of(AuthorisedAct.ASSEMBLE);
+            case "AssociationEvent DELETE" -> Optional.of(AuthorisedAct.DISASSEMBLE);
             case "ObjectEvent ADD" ->
-                event.word("bizStep").equals("commissioning") ? Optional.of(Act.RELEASE) : Optional.empty();
+                event.word("bizStep").equals("commissioning") ? Optional.of(AuthorisedAct.RELEASE) : Optional.empty();
             case "ObjectEvent OBSERVE", "ObjectEvent DELETE" -> ofBizStep(event);
             default -> Optional.empty();
         };
     }
 
-    private static Optional<Act> ofBizStep(EpcisEvent event) {
+    private static Optional<AuthorisedAct> ofBizStep(EpcisEvent event) {
         String disposition = event.word("disposition");
         return switch (event.word("bizStep")) {
-            case "shipping" -> Optional.of(Act.SHIP);
-            case "receiving" -> Optional.of(disposition.equals("returned") ? Act.RETURN : Act.RECEIVE);
+            case "shipping" -> Optional.of(AuthorisedAct.SHIP);
+            case "receiving" ->
+                Optional.of(disposition.equals("returned") ? AuthorisedAct.RETURN : AuthorisedAct.RECEIVE);
             case "retail_selling", "dispensing" ->
-                disposition.equals("partially_dispensed") ? Optional.empty() : Optional.of(Act.SELL);
-            case "void_shipping" -> Optional.of(Act.CORRECT);
+                disposition.equals("partially_dispensed") ? Optional.empty() : Optional.of(AuthorisedAct.SELL);
+            case "void_shipping" -> Optional.of(AuthorisedAct.CORRECT);
             case "decommissioning", "sampling" ->
-                Optional.of(disposition.equals("destroyed") ? Act.DESTROY : Act.CANCEL);
-            case "destroying" -> Optional.of(Act.DESTROY);
-            default -> event.packStep().isEmpty() ? Optional.empty() : Optional.of(Act.OBSERVE);
+                Optional.of(disposition.equals("destroyed") ? AuthorisedAct.DESTROY : AuthorisedAct.CANCEL);
+            case "destroying" -> Optional.of(AuthorisedAct.DESTROY);
+            default -> event.packStep().isEmpty() ? Optional.empty() : Optional.of(AuthorisedAct.OBSERVE);
         };
     }
 
-    static boolean isAtBench(Act act) {
-        return act == Act.ASSEMBLE || act == Act.DISASSEMBLE || act == Act.DESTROY;
+    static boolean isAtBench(AuthorisedAct act) {
+        return act == AuthorisedAct.ASSEMBLE || act == AuthorisedAct.DISASSEMBLE || act == AuthorisedAct.DESTROY;
     }
 
     /** Whether a use case of its own records it, one event at a time. */
-    static boolean isRecordedAlone(Act act) {
-        return isAtBench(act) || act == Act.CORRECT;
+    static boolean isRecordedAlone(AuthorisedAct act) {
+        return isAtBench(act) || act == AuthorisedAct.CORRECT;
     }
 
     /** Whether one organisation may be able to do this to an item right after the other act. */
-    static boolean canFollow(Act act, Act before) {
+    static boolean canFollow(AuthorisedAct act, AuthorisedAct before) {
         return switch (before) {
-            case SHIP, DESTROY -> act == Act.CORRECT;
+            case SHIP, DESTROY -> act == AuthorisedAct.CORRECT;
             case SELL ->
-                Set.of(Act.RETURN, Act.OBSERVE, Act.ASSEMBLE, Act.DISASSEMBLE).contains(act);
+                Set.of(AuthorisedAct.RETURN, AuthorisedAct.OBSERVE, AuthorisedAct.ASSEMBLE, AuthorisedAct.DISASSEMBLE)
+                        .contains(act);
             case CORRECT, OBSERVE -> true;
-            default -> act != Act.RELEASE && act != Act.RECEIVE && act != Act.RETURN;
+            default -> act != AuthorisedAct.RELEASE && act != AuthorisedAct.RECEIVE && act != AuthorisedAct.RETURN;
         };
     }
 }

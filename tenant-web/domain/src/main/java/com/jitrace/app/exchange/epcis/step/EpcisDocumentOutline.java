@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.epcis.step;
 
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,7 +31,9 @@ final class EpcisDocumentOutline {
         }
         if (counts) {
             times.put(place, event.time());
-            EpcisActMapping.of(event).filter(Act.RELEASE::equals).ifPresent(release -> commissioned.put(place, named));
+            EpcisActMapping.of(event)
+                    .filter(AuthorisedAct.RELEASE::equals)
+                    .ifPresent(release -> commissioned.put(place, named));
         }
     }
 

@@ -11,7 +11,7 @@ import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.text.DateTimeInput;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonString;
@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  */
 public record EpcisEventStep(
         int place,
-        Act kind,
+        AuthorisedAct kind,
         List<String> codes,
         List<String> units,
         String other,
@@ -83,7 +83,7 @@ public record EpcisEventStep(
                 json.getOrDefault("values", JsonValue.EMPTY_JSON_OBJECT).asJsonObject();
         return new EpcisEventStep(
                 json.getInt("place"),
-                Act.valueOf(json.getString("kind")),
+                AuthorisedAct.valueOf(json.getString("kind")),
                 json.getJsonArray("codes").getValuesAs(JsonString::getString),
                 json.getJsonArray("units").getValuesAs(JsonString::getString),
                 json.getString("other"),
@@ -120,7 +120,7 @@ public record EpcisEventStep(
 
     /** Those of the items that it names, and of the one that they are built into. */
     Stream<Code> allCodes() {
-        boolean builds = kind == Act.ASSEMBLE || kind == Act.DISASSEMBLE;
+        boolean builds = kind == AuthorisedAct.ASSEMBLE || kind == AuthorisedAct.DISASSEMBLE;
         return Stream.concat(codes.stream(), builds ? Stream.of(other) : Stream.empty())
                 .map(Code::new);
     }

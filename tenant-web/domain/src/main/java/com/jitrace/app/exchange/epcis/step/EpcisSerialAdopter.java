@@ -13,7 +13,7 @@ import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.LinkedHashSet;
@@ -58,7 +58,9 @@ class EpcisSerialAdopter {
                     epcs.stream().filter(context.goods()::isAwaitedSerial).toList();
             if (!some.isEmpty()
                     && !context.isOfAnotherParty(
-                            Objects.requireNonNull(events.get(place)).event(), Act.RELEASE, Optional.empty())) {
+                            Objects.requireNonNull(events.get(place)).event(),
+                            AuthorisedAct.RELEASE,
+                            Optional.empty())) {
                 unknown.addAll(some);
             }
         });
@@ -82,7 +84,7 @@ class EpcisSerialAdopter {
                     "epcis.code-not-issued",
                     epcs.getFirst()
                             + " is not adopted. Adopt it first, or permit serials by EPCIS under Codes, Own serials."));
-        } else if (!movementRoles.allow(Act.RELEASE)) {
+        } else if (!movementRoles.allow(AuthorisedAct.RELEASE)) {
             return Optional.of(
                     new EpcisEventFault(0, "epcis.not-allowed", "Your account may not record the step 'release'."));
         }

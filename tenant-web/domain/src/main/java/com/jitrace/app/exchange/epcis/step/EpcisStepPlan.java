@@ -2,7 +2,7 @@ package com.jitrace.app.exchange.epcis.step;
 
 import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -123,6 +123,8 @@ public final class EpcisStepPlan {
     }
 
     private static boolean fillOneUnit(EpcisEventStep one, EpcisEventStep other) {
-        return one.kind() == Act.PACK && other.kind() == Act.PACK && one.other().equals(other.other());
+        return one.kind() == AuthorisedAct.PACK
+                && other.kind() == AuthorisedAct.PACK
+                && one.other().equals(other.other());
     }
 }

@@ -7,7 +7,7 @@ import com.jitrace.app.exchange.epcis.store.CapturedEntryRepository;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -153,17 +153,17 @@ public class EpcisStepPlanner {
                 unitOfWork.readDatabaseOf(context.self(), () -> capturedEntryRepository.soleSubmission(key));
         Optional<String> shared =
                 unitOfWork.readDatabaseOf(context.self(), () -> capturedEntryRepository.sharedSubmissions(key));
-        Act kind = EpcisActMapping.of(mapping.event()).orElse(Act.OBSERVE);
+        AuthorisedAct kind = EpcisActMapping.of(mapping.event()).orElse(AuthorisedAct.OBSERVE);
         if (alone.isEmpty() && shared.isEmpty() && backlog.rests().containsKey(key)) {
             mapping.note(NoMovementReason.DECLARED_WRONG);
         } else if (alone.isEmpty() && shared.isEmpty()) {
             mapping.warn(
                     "epcis.not-corrected",
                     "The declaration is only noted, because no recent record came from its event.");
-        } else if (kind == Act.PACK || kind == Act.UNPACK) {
-            mapping.mapAs(kind == Act.PACK ? Act.UNPACK : Act.PACK, "");
+        } else if (kind == AuthorisedAct.PACK || kind == AuthorisedAct.UNPACK) {
+            mapping.mapAs(kind == AuthorisedAct.PACK ? AuthorisedAct.UNPACK : AuthorisedAct.PACK, "");
         } else if (shared.isPresent()) {
-            mapping.mapAs(Act.CORRECT, EpcisEventStep.AMONG + shared.get());
+            mapping.mapAs(AuthorisedAct.CORRECT, EpcisEventStep.AMONG + shared.get());
         } else {
             correctWhole(mapping, alone.orElseThrow());
         }
@@ -172,12 +172,13 @@ public class EpcisStepPlanner {
     /** It needs none of the goods, so it also works for a case that its sale has emptied. */
     private static void correctWhole(EpcisEventMapping mapping, String submission) {
         EpcisMappingContext context = mapping.context();
-        DocumentPackingTracker.Contents named =
-                new EpcClassifier(context.goods(), Act.CORRECT, mapping.event().epcs(EpcisEvent.EPC_FIELDS)).named;
+        DocumentPackingTracker.Contents named = new EpcClassifier(
+                        context.goods(), AuthorisedAct.CORRECT, mapping.event().epcs(EpcisEvent.EPC_FIELDS))
+                .named;
         context.plan()
                 .correct(new EpcisEventStep(
                         mapping.place(),
-                        Act.CORRECT,
+                        AuthorisedAct.CORRECT,
                         named.items().stream().map(item -> item.code().value()).toList(),
                         List.copyOf(named.units()),
                         submission,

@@ -4,9 +4,9 @@ import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.movement.ValidatedSteps;
 import com.jitrace.app.goods.movement.MovementRoles;
 import com.jitrace.app.goods.movement.MovementService;
+import com.jitrace.app.goods.movement.ValidatedSteps;
 import com.jitrace.app.goods.movement.command.CorrectGoodsCommand;
 import com.jitrace.app.goods.movement.command.CorrectRecordCommand;
 import com.jitrace.app.goods.movement.command.MovementCommand;
@@ -20,7 +20,7 @@ import com.jitrace.app.goods.selection.VisibleCodeReader;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.assembly.AssemblyService;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -117,7 +117,7 @@ public class EpcisStepRecorder {
                 ? new EpcisHoldReason(
                         step.fault(refusal),
                         EpcisHoldReason.Cause.EARLIER_EVENT,
-                        step.kind() == Act.PACK ? step.other() : "",
+                        step.kind() == AuthorisedAct.PACK ? step.other() : "",
                         List.of())
                 : new EpcisHoldReason(step.fault(refusal), otherwise(step));
     }
@@ -139,13 +139,13 @@ public class EpcisStepRecorder {
                                         .isEmpty();
                     default -> false;
                 })
-                .orElseGet(() ->
-                        Set.of("capture.unknown-unit", CorrectGoodsCommand.NO_SHIPMENT).contains(refusal.code()));
+                .orElseGet(() -> Set.of("capture.unknown-unit", CorrectGoodsCommand.NO_SHIPMENT)
+                        .contains(refusal.code()));
     }
 
     /** Checks all steps of a document as one list; the holds by the place of their event. */
     Map<Integer, EpcisHoldReason> check(List<EpcisStepPlan.Planned> document) {
-        Map<Act, Boolean> acts = new EnumMap<>(Act.class);
+        Map<AuthorisedAct, Boolean> acts = new EnumMap<>(AuthorisedAct.class);
         Predicate<EpcisEventStep> isAllowed = step -> acts.computeIfAbsent(step.kind(), act -> isAllowed(step));
         List<EpcisEventStep> allowed = document.stream()
                 .sorted(Comparator.comparingInt(EpcisStepPlan.Planned::wave)
@@ -156,7 +156,7 @@ public class EpcisStepRecorder {
         return Stream.concat(
                         document.stream()
                                 .filter(one -> !isAllowed.test(one.step())
-                                        || (one.wave() == 0 && one.step().kind() == Act.ASSEMBLE))
+                                        || (one.wave() == 0 && one.step().kind() == AuthorisedAct.ASSEMBLE))
                                 .flatMap(one -> isAllowed.test(one.step())
                                         ? againstAssembly(one.step())
                                         : Stream.of(notAllowed(one.step()))),
@@ -217,8 +217,8 @@ public class EpcisStepRecorder {
 
     private static List<EpcisEventFault> warnings(Map<Integer, List<PackFinding>> findings) {
         List<EpcisEventFault> warnings = new ArrayList<>();
-        findings.forEach((place, found) -> found.forEach(
-                one -> warnings.add(new EpcisEventFault(place, one.code(), one.text().english()))));
+        findings.forEach((place, found) -> found.forEach(one ->
+                warnings.add(new EpcisEventFault(place, one.code(), one.text().english()))));
         return warnings;
     }
 
@@ -266,7 +266,7 @@ public class EpcisStepRecorder {
                     .flatMap(code -> Stream.ofNullable(items.get(code)))
                     .toList();
             // each product has a lot of its own under the event's number
-            Collection<List<IssuedItem>> parts = event.kind() == Act.RELEASE && !named.isEmpty()
+            Collection<List<IssuedItem>> parts = event.kind() == AuthorisedAct.RELEASE && !named.isEmpty()
                     ? named.stream()
                             .collect(Collectors.groupingBy(IssuedItem::productId))
                             .values()

@@ -24,6 +24,7 @@ public enum NoMovementReason {
     }
 
     public EpcisEventFault of(int place) {
-        return new EpcisEventFault(place, PREFIX + name().toLowerCase(Locale.ROOT).replace('_', '-'), reason);
+        return new EpcisEventFault(
+                place, PREFIX + name().toLowerCase(Locale.ROOT).replace('_', '-'), reason);
     }
 }

@@ -144,7 +144,8 @@ public class EpcisEventRepository {
     /** The event with this eventID, and its error declaration. */
     public List<Row> withId(String eventId) {
         return where(Sql.of(
-                "event_key IN (?)", List.of(ValidatedEpcisEvent.key(eventId, false), ValidatedEpcisEvent.key(eventId, true))));
+                "event_key IN (?)",
+                List.of(ValidatedEpcisEvent.key(eventId, false), ValidatedEpcisEvent.key(eventId, true))));
     }
 
     public List<Row> withIds(List<Long> ids) {

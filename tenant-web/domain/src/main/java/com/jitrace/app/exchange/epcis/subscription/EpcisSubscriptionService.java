@@ -1,9 +1,9 @@
 package com.jitrace.app.exchange.epcis.subscription;
 
 import com.jitrace.app.exchange.epcis.format.EpcisException;
+import com.jitrace.app.exchange.epcis.query.EpcisEventQuery;
 import com.jitrace.app.exchange.epcis.query.EpcisNamedQueryRepository;
 import com.jitrace.app.exchange.epcis.query.EpcisQueryService;
-import com.jitrace.app.exchange.epcis.query.EpcisEventQuery;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;

@@ -83,7 +83,8 @@ public class FileIntake {
     }
 
     /** The same for a message whose signature its connector has accepted. */
-    public List<RouteReceipt> takeSigned(IntegrationRoute route, String name, Map<String, String> headers, byte[] body) {
+    public List<RouteReceipt> takeSigned(
+            IntegrationRoute route, String name, Map<String, String> headers, byte[] body) {
         return read(
                 route,
                 whole(route, name, "", body),

@@ -6,10 +6,10 @@ import com.jitrace.app.exchange.route.RouteRepository;
 import com.jitrace.app.exchange.route.goods.LabelLookup;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.goods.code.BaseUrl;
-import com.jitrace.app.goods.movement.ValidatedSteps;
 import com.jitrace.app.goods.movement.MovementService;
-import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.ValidatedSteps;
 import com.jitrace.app.goods.movement.step.MovementStep;
+import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
@@ -136,8 +136,8 @@ public class OrderPackingService {
     }
 
     private Outcome sell(ShopOrder order, LabelLookup.FoundLabels goods, String region) {
-        ValidatedSteps checked = movementService.check(goods.rows(
-                (row, label) -> new MovementStep(row, new StepAction.Sell(), label.named(), PlaceInput.read(region, ""))));
+        ValidatedSteps checked = movementService.check(goods.rows((row, label) ->
+                new MovementStep(row, new StepAction.Sell(), label.named(), PlaceInput.read(region, ""))));
         if (!checked.refusals().isEmpty()) {
             return new NotPacked(labels.faults(goods, checked));
         }

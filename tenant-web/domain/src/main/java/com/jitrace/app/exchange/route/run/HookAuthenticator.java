@@ -44,7 +44,8 @@ class HookAuthenticator {
     }
 
     /** With its secrets. */
-    Optional<IntegrationRoute> route(OrganisationId organisation, String routeId, Map<String, String> headers, byte[] body) {
+    Optional<IntegrationRoute> route(
+            OrganisationId organisation, String routeId, Map<String, String> headers, byte[] body) {
         return organisationDirectory
                 .find(organisation)
                 .filter(found -> !organisationDirectory.hasEnded(organisation))

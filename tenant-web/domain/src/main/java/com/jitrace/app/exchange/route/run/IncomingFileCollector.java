@@ -12,8 +12,8 @@ import com.jitrace.app.exchange.route.transport.RouteFiles.ListedFile;
 import com.jitrace.app.exchange.route.transport.RouteFiles.Tray;
 import com.jitrace.app.exchange.route.transport.RouteFolderOpener;
 import com.jitrace.app.json.JsonFactory;
-import com.jitrace.app.limit.ReadMemoryBudget;
 import com.jitrace.app.limit.MemoryWorkSlots;
+import com.jitrace.app.limit.ReadMemoryBudget;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.merkle.Hash;
@@ -154,7 +154,8 @@ class IncomingFileCollector {
     }
 
     /** False while the file stays in {@code work}. */
-    private boolean answer(IntegrationRoute route, RouteKind kind, RouteFiles files, String stamped) throws IOException {
+    private boolean answer(IntegrationRoute route, RouteKind kind, RouteFiles files, String stamped)
+            throws IOException {
         String name = STAMP.matcher(stamped).replaceFirst("");
         byte[] content = files.read(Tray.WORK, stamped, FileIntake.bytesMax(kind) + 1);
         IncomingFileReceipt receipt = new IncomingFileReceipt(

@@ -60,7 +60,8 @@ public class IncomingHookService {
         }
     }
 
-    private Outcome takeOrQueue(OrganisationId organisation, IntegrationRoute route, Map<String, String> headers, byte[] body) {
+    private Outcome takeOrQueue(
+            OrganisationId organisation, IntegrationRoute route, Map<String, String> headers, byte[] body) {
         Outcome outcome = tryNow(organisation, route, headers, body);
         // a shop that is refused for some hours gives up the message, and may end its subscription
         return outcome instanceof NotNow && hookAuthenticator.signsItself(route)
@@ -70,7 +71,8 @@ public class IncomingHookService {
                 : outcome;
     }
 
-    private Outcome tryNow(OrganisationId organisation, IntegrationRoute route, Map<String, String> headers, byte[] body) {
+    private Outcome tryNow(
+            OrganisationId organisation, IntegrationRoute route, Map<String, String> headers, byte[] body) {
         try {
             return route.state().paused()
                     ? new NotNow(RouteFault.of("routes.paused"))

@@ -63,7 +63,8 @@ public record RoutePollCursor(
         }
         // a record on an early page may have changed while the round went on, so the next one does not start after this
         // one's beginning
-        return new RoutePollCursor(firstDay, Math.max(since, Math.min(seen, begun) - OVERLAP.toMillis()), 0, 0, 0, null);
+        return new RoutePollCursor(
+                firstDay, Math.max(since, Math.min(seen, begun) - OVERLAP.toMillis()), 0, 0, 0, null);
     }
 
     Conversation<PollConnector.PollPage> nextPage(PollConnector connector, Map<String, String> settings) {

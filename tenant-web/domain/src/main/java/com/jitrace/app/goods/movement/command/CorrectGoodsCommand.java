@@ -11,7 +11,8 @@ import java.util.Optional;
  * @param submissions one of which must have that step; without any, it must be a shipment of this organisation
  * @param notAfter a shipment that happened later is not meant; milliseconds since 1970
  */
-public record CorrectGoodsCommand(GoodsSelection goods, List<Long> submissions, long notAfter, Optional<PlaceInput> where)
+public record CorrectGoodsCommand(
+        GoodsSelection goods, List<Long> submissions, long notAfter, Optional<PlaceInput> where)
         implements MovementCommand {
     /** The code of the refusal that the goods have not left. */
     public static final String NO_SHIPMENT = "capture.no-shipment";

@@ -7,7 +7,9 @@ package com.jitrace.app.goods.movement.command;
  */
 public record PartnerStepCommand(MovementCommand command) implements MovementCommand {
     public PartnerStepCommand {
-        if (!(command instanceof ShipGoodsCommand || command instanceof ReceiveGoodsCommand || command instanceof SellGoodsCommand)) {
+        if (!(command instanceof ShipGoodsCommand
+                || command instanceof ReceiveGoodsCommand
+                || command instanceof SellGoodsCommand)) {
             throw new IllegalArgumentException("no brand records this for a partner: " + command);
         }
     }

@@ -9,4 +9,5 @@ import java.util.Optional;
  *
  * @param step {@code pack.step}
  */
-public record RecordStepCommand(GoodsSelection goods, String step, Optional<PlaceInput> where) implements MovementCommand {}
+public record RecordStepCommand(GoodsSelection goods, String step, Optional<PlaceInput> where)
+        implements MovementCommand {}

@@ -7,7 +7,7 @@ import com.jitrace.app.goods.recording.EventRecorder;
 import com.jitrace.app.goods.recording.GateOnlyProducts;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -30,8 +30,8 @@ class GateRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, Act act) {
-        return procedure == Movement.Procedure.PLAIN && act == Act.RECEIVE;
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
+        return procedure == Movement.Procedure.PLAIN && act == AuthorisedAct.RECEIVE;
     }
 
     @Override

@@ -8,7 +8,7 @@ import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.MovementBlockReason;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -27,8 +27,8 @@ class LaterLotRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, Act act) {
-        return procedure == Movement.Procedure.BRAND_ORDER && act == Act.RELEASE;
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
+        return procedure == Movement.Procedure.BRAND_ORDER && act == AuthorisedAct.RELEASE;
     }
 
     @Override

@@ -6,7 +6,7 @@ import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -24,8 +24,8 @@ class OwnerRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, Act act) {
-        return act == Act.RETURN;
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
+        return act == AuthorisedAct.RETURN;
     }
 
     @Override

@@ -12,7 +12,7 @@ import com.jitrace.app.goods.movement.MovementRuleResult;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.EnumSet;
@@ -49,8 +49,8 @@ class PackRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, Act act) {
-        return !NOT_ASKED.contains(procedure) && act != Act.STOCK;
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
+        return !NOT_ASKED.contains(procedure) && act != AuthorisedAct.STOCK;
     }
 
     @Override

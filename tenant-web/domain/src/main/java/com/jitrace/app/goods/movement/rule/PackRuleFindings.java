@@ -23,7 +23,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.text.BilingualText;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.spi.BusinessStep;
 import com.jitrace.spi.ProcessStep;
 import java.util.ArrayList;
@@ -180,7 +180,7 @@ final class PackRuleFindings {
 
     private List<PackFinding> ask(PackItemView item, SelectionBrandShare share, String brandParty) {
         if (!item.pack().isOwn()
-                && movement.act() == Act.RELEASE
+                && movement.act() == AuthorisedAct.RELEASE
                 && movement.procedure() == Movement.Procedure.ASSEMBLY
                 && PackReleaseRules.needValues(item.pack())) {
             return List.of();
@@ -208,9 +208,10 @@ final class PackRuleFindings {
                 fields.values(typed));
         item.enabled().own().filter(own -> hasForm).ifPresent(own -> keep(brand, own.result(step, item.context())));
         // only a gate can send back what it has not let in
-        List<PackFinding> findings = movement.act() == Act.RECEIVE && movement.procedure() != Movement.Procedure.GATE
-                ? packCaller.checkStep(item, step)
-                : packCaller.checkStepAndRelease(item, step);
+        List<PackFinding> findings =
+                movement.act() == AuthorisedAct.RECEIVE && movement.procedure() != Movement.Procedure.GATE
+                        ? packCaller.checkStep(item, step)
+                        : packCaller.checkStepAndRelease(item, step);
         return hasForm
                         && item.enabled()
                                 .own()
@@ -245,9 +246,9 @@ final class PackRuleFindings {
     }
 
     private String name(PackDescription pack, SelectionBrandShare share) {
-        if ((movement.act() == Act.ASSEMBLE || movement.act() == Act.DISASSEMBLE)
+        if ((movement.act() == AuthorisedAct.ASSEMBLE || movement.act() == AuthorisedAct.DISASSEMBLE)
                 && !share.equals(movement.shares().getFirst())) {
-            return movement.act() == Act.ASSEMBLE ? "build-in" : "take-out";
+            return movement.act() == AuthorisedAct.ASSEMBLE ? "build-in" : "take-out";
         }
         return pack.businessStep(step(share.party().tenant()))
                 .map(BusinessStep::id)

@@ -1,10 +1,10 @@
 package com.jitrace.app.goods.movement.rule;
 
 import com.jitrace.app.extension.OwnRules;
-import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.expected.ExpectedGoodsReader;
 import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.expected.ItemValueMap;
+import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -12,18 +12,18 @@ import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.ProjectionWaiter;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AssemblyStatement;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Building;
-import com.jitrace.chain.entry.Event;
-import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.EventPlace;
+import com.jitrace.chain.entry.GoodsEventStatement;
+import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.ItemName;
-import com.jitrace.chain.entry.Movement;
-import com.jitrace.chain.entry.Observe;
-import com.jitrace.chain.entry.Packing;
-import com.jitrace.chain.entry.Place;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Unpack;
+import com.jitrace.chain.entry.MovementStatement;
+import com.jitrace.chain.entry.ObserveStatement;
+import com.jitrace.chain.entry.PackingStatement;
+import com.jitrace.chain.entry.UnpackStatement;
 import com.jitrace.spi.BusinessStep;
 import com.jitrace.spi.ProcessStep;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -66,13 +66,15 @@ class PendingStepQueries {
         ItemValueMap<List<ProcessStep>> steps = new ItemValueMap<>(List.of());
         ProcessStep.Party author = new ProcessStep.Party(share.party().id(), "", share.own());
         databases.readOnly(self, () -> {
-            List<Event> events = outbox.openOf(author.id(), rules.looksBackAt(Act.SELL.written())).stream()
-                    .filter(Event.class::isInstance)
-                    .map(Event.class::cast)
-                    .toList();
-            List<Event> relevant = events.stream()
-                    .filter(event ->
-                            event instanceof Observe || event instanceof Building || rules.looksBackAt(event.type()))
+            List<GoodsEventStatement> events =
+                    outbox.openOf(author.id(), rules.looksBackAt(AuthorisedAct.SELL.written())).stream()
+                            .filter(GoodsEventStatement.class::isInstance)
+                            .map(GoodsEventStatement.class::cast)
+                            .toList();
+            List<GoodsEventStatement> relevant = events.stream()
+                    .filter(event -> event instanceof ObserveStatement
+                            || event instanceof AssemblyStatement
+                            || rules.looksBackAt(event.type()))
                     .toList();
             Map<String, StepDocument> documents = new HashMap<>();
             commitmentOpeningRepository
@@ -82,14 +84,14 @@ class PendingStepQueries {
                             .toList())
                     .forEach(opening -> StepDocument.of(opening)
                             .ifPresent(document -> documents.put(opening.commitment(), document)));
-            for (Event event : relevant) {
+            for (GoodsEventStatement event : relevant) {
                 StepDocument document =
                         event.details().doc().map(documents::get).orElse(new StepDocument(event.type(), Map.of()));
                 names(event, document, rules, events).forEach((name, items) -> {
                     ProcessStep step = new ProcessStep(
                             name,
                             event.details().at().map(Instant::ofEpochMilli).orElse(now),
-                            event.details().place().map(Place::region).orElse(""),
+                            event.details().place().map(EventPlace::region).orElse(""),
                             "",
                             author,
                             Optional.empty(),
@@ -111,21 +113,21 @@ class PendingStepQueries {
 
     /** The items of an entry by the name of their step. */
     private Map<String, List<BatchItems>> names(
-            Event event, StepDocument document, OwnRules rules, List<Event> pending) {
-        if (event instanceof Building building) {
+            GoodsEventStatement event, StepDocument document, OwnRules rules, List<GoodsEventStatement> pending) {
+        if (event instanceof AssemblyStatement building) {
             ItemName item = building.item();
             return Map.of(
                     event.type(),
-                    List.of(new BatchItems(item.batch(), Ranges.of(item.index(), item.index()))),
-                    event.act() == Act.ASSEMBLE ? "build-in" : "take-out",
+                    List.of(new BatchItems(item.batch(), IndexRanges.of(item.index(), item.index()))),
+                    event.act() == AuthorisedAct.ASSEMBLE ? "build-in" : "take-out",
                     building.parts().items());
         }
-        if (event instanceof Packing packing) {
+        if (event instanceof PackingStatement packing) {
             return Map.of(event.type(), items(packing.contents(), pending));
-        } else if (event instanceof Movement movement) {
-            Packing.Contents goods = switch (movement.goods()) {
-                case Goods.Loose loose -> new Packing.Contents(loose.items(), List.of());
-                case Goods.OfUnit unit -> new Packing.Contents(List.of(), List.of(unit.unit()));
+        } else if (event instanceof MovementStatement movement) {
+            PackingStatement.Contents goods = switch (movement.goods()) {
+                case EventGoods.Loose loose -> new PackingStatement.Contents(loose.items(), List.of());
+                case EventGoods.OfUnit unit -> new PackingStatement.Contents(List.of(), List.of(unit.unit()));
             };
             return Map.of(
                     rules.description()
@@ -138,14 +140,14 @@ class PendingStepQueries {
     }
 
     /** What a pending step takes out of a unit was in it at the steps before. */
-    private List<BatchItems> items(Packing.Contents goods, List<Event> pending) {
+    private List<BatchItems> items(PackingStatement.Contents goods, List<GoodsEventStatement> pending) {
         if (goods.units().isEmpty()) {
             return goods.items();
         }
         Set<String> units = new HashSet<>(goods.units());
         List<BatchItems> items = new ArrayList<>(goods.items());
-        for (Event event : pending) {
-            if (event instanceof Unpack unpack && units.contains(unpack.unit())) {
+        for (GoodsEventStatement event : pending) {
+            if (event instanceof UnpackStatement unpack && units.contains(unpack.unit())) {
                 units.addAll(unpack.contents().units());
                 items.addAll(unpack.contents().items());
             }

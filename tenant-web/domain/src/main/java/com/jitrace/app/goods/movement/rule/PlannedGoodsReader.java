@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.movement.rule;
 
 import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.goods.context.PackContextPurpose;
 import com.jitrace.app.goods.context.PackHistoryEditor;
 import com.jitrace.app.goods.context.PackItemContextFactory;
-import com.jitrace.app.goods.context.PackContextPurpose;
 import com.jitrace.app.goods.context.SimilarItemGroup;
 import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.expected.ItemValueMap;
@@ -17,9 +17,9 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.spi.Circumstances;
 import com.jitrace.spi.ProcessStep;
 import com.jitrace.spi.packfile.Fact;
@@ -91,7 +91,8 @@ class PlannedGoodsReader {
                 .orElseGet(() -> new ItemValueMap<>(List.of()));
         Set<String> markets = movement.addressee().isEmpty()
                 ? Set.of()
-                : databases.readOnly(brand, () -> packItemContextFactory.markets(movement.addressee(), clock.instant()));
+                : databases.readOnly(
+                        brand, () -> packItemContextFactory.markets(movement.addressee(), clock.instant()));
         List<SimilarItemGroup> groups = new ArrayList<>();
         items.forEach((key, some) -> {
             PackContextPurpose query = new PackContextPurpose(
@@ -111,10 +112,10 @@ class PlannedGoodsReader {
     }
 
     private static Circumstances.Checkpoint checkpoint(Movement movement) {
-        if (movement.procedure() == Movement.Procedure.GATE && movement.act() == Act.RECEIVE) {
+        if (movement.procedure() == Movement.Procedure.GATE && movement.act() == AuthorisedAct.RECEIVE) {
             return Circumstances.Checkpoint.GATE;
         }
-        return movement.procedure() == Movement.Procedure.ASSEMBLY && movement.act() == Act.RELEASE
+        return movement.procedure() == Movement.Procedure.ASSEMBLY && movement.act() == AuthorisedAct.RELEASE
                 ? Circumstances.Checkpoint.FINAL_CHECK
                 : Circumstances.Checkpoint.NONE;
     }
@@ -126,15 +127,14 @@ class PlannedGoodsReader {
             Circumstances.Checkpoint checkpoint,
             Set<String> markets) {
         ItemStateRun run = group.run();
-        return notFinal.of(List.of(new BatchItems(group.ref(), Ranges.of(run.first(), run.last())))).stream()
+        return notFinal.of(List.of(new BatchItems(group.ref(), IndexRanges.of(run.first(), run.last())))).stream()
                 .map(part -> new SimilarItemGroup(
                         group.ref(),
                         new ItemStateRun(part.first(), part.last(), run.state()),
                         group.packs().stream()
                                 .map(item -> item.askedAt(checkpoint, markets))
                                 .map(item -> item.pack().isOwn()
-                                        ? item.withContext(
-                                                PackHistoryEditor.followedBy(item.context(), part.value()))
+                                        ? item.withContext(PackHistoryEditor.followedBy(item.context(), part.value()))
                                         : item)
                                 .toList()));
     }

@@ -13,7 +13,7 @@ import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.spi.BusinessStep;
 import com.jitrace.spi.ItemContext;
 import com.jitrace.spi.ProcessStep;
@@ -31,7 +31,10 @@ record PlannedStepContexts(StepInput input, String author, String brandParty) {
 
     List<SimilarItemGroup> of(SimilarItemGroup group) {
         ItemStateRun run = group.run();
-        return input.earlier().of(List.of(new BatchItems(group.ref(), Ranges.of(run.first(), run.last())))).stream()
+        return input
+                .earlier()
+                .of(List.of(new BatchItems(group.ref(), IndexRanges.of(run.first(), run.last()))))
+                .stream()
                 .map(part -> {
                     ItemState state = after(run.state(), part.value());
                     return new SimilarItemGroup(

@@ -14,7 +14,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemRunBuffer;
 import com.jitrace.app.sync.readmodel.ItemRunTable;
 import com.jitrace.app.sync.readmodel.ItemRunTableRepository;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -49,8 +49,8 @@ class PossessionRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, Act act) {
-        return act == Act.RETURN;
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
+        return act == AuthorisedAct.RETURN;
     }
 
     @Override

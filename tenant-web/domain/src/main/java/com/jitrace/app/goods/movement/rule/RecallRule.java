@@ -12,7 +12,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.sync.readmodel.RecallCache;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -47,9 +47,9 @@ class RecallRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, Act act) {
-        return act == Act.SELL
-                || (act == Act.SHIP
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
+        return act == AuthorisedAct.SELL
+                || (act == AuthorisedAct.SHIP
                         && (procedure == Movement.Procedure.PLAIN || procedure == Movement.Procedure.BRAND_ORDER));
     }
 
@@ -69,7 +69,7 @@ class RecallRule implements MovementRule {
     private List<BlockedGoods> recalled(OrganisationId self, Movement movement) {
         return movement.shares().stream()
                 .filter(this::mayBeRecalled)
-                .flatMap(share -> movement.act() == Act.SELL
+                .flatMap(share -> movement.act() == AuthorisedAct.SELL
                         ? recalledGoodsService.among(self, share).stream()
                         : goingOn(self, share, movement.addressee()))
                 .toList();

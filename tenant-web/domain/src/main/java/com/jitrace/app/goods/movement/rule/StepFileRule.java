@@ -9,7 +9,7 @@ import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.text.BilingualText;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -43,7 +43,7 @@ class StepFileRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, Act act) {
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
         return procedure == Movement.Procedure.PLAIN;
     }
 

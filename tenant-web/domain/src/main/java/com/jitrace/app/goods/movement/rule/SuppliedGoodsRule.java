@@ -11,7 +11,7 @@ import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -30,8 +30,8 @@ class SuppliedGoodsRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, Act act) {
-        return act == Act.RETURN || act == Act.CORRECT;
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
+        return act == AuthorisedAct.RETURN || act == AuthorisedAct.CORRECT;
     }
 
     @Override

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.suspension.Suspension;
 import com.jitrace.app.organisation.suspension.SuspensionQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -25,8 +25,8 @@ class SuspendedBrandRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, Act act) {
-        return procedure == Movement.Procedure.PLAIN && act == Act.RELEASE;
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
+        return procedure == Movement.Procedure.PLAIN && act == AuthorisedAct.RELEASE;
     }
 
     @Override

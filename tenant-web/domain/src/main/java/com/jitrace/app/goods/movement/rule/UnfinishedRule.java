@@ -9,7 +9,7 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -36,9 +36,9 @@ class UnfinishedRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, Act act) {
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
         return procedure == Movement.Procedure.PLAIN
-                && Set.of(Act.SHIP, Act.SELL).contains(act);
+                && Set.of(AuthorisedAct.SHIP, AuthorisedAct.SELL).contains(act);
     }
 
     @Override

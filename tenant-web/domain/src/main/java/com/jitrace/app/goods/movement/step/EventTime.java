@@ -12,7 +12,7 @@ public final class EventTime {
     private static final Duration REPORTED_SALE_AGE_MAX = Duration.ofDays(20 * 365);
 
     /** An hour less than the validators allow, for the way to them. */
-    private static final long AGE_MILLIS_MAX = com.jitrace.chain.entry.Limits.EVENT_AGE_MILLIS_MAX - 3_600_000L;
+    private static final long AGE_MILLIS_MAX = com.jitrace.chain.entry.ChainLimits.EVENT_AGE_MILLIS_MAX - 3_600_000L;
 
     /** A spreadsheet's count of days, in a cell without a format. */
     private static final Pattern DAYS = Pattern.compile("[0-9]{5}(\\.[0-9]{1,20})?");

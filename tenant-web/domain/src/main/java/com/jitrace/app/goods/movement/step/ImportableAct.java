@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.movement.step;
 
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -8,26 +8,26 @@ import java.util.stream.Stream;
 
 /** What the rows of a table of movements can record. */
 public enum ImportableAct {
-    SHIP(Act.SHIP),
-    RECEIVE(Act.RECEIVE),
-    SELL(Act.SELL),
-    RETURN(Act.RETURN),
-    RELEASE(Act.RELEASE),
-    PACK(Act.PACK),
+    SHIP(AuthorisedAct.SHIP),
+    RECEIVE(AuthorisedAct.RECEIVE),
+    SELL(AuthorisedAct.SELL),
+    RETURN(AuthorisedAct.RETURN),
+    RELEASE(AuthorisedAct.RELEASE),
+    PACK(AuthorisedAct.PACK),
     /** Business steps of industry packs; each row names its own. */
-    STEP(Act.OBSERVE),
+    STEP(AuthorisedAct.OBSERVE),
     /** These three are {@linkplain StepAction#forPartner for a partner} that records nothing. */
-    PARTNER_RETURN(Act.RECEIVE),
-    PARTNER_TRANSFER(Act.SHIP),
-    PARTNER_SALE(Act.SELL);
+    PARTNER_RETURN(AuthorisedAct.RECEIVE),
+    PARTNER_TRANSFER(AuthorisedAct.SHIP),
+    PARTNER_SALE(AuthorisedAct.SELL);
 
-    private final Act act;
+    private final AuthorisedAct act;
 
-    ImportableAct(Act act) {
+    ImportableAct(AuthorisedAct act) {
         this.act = act;
     }
 
-    public Act act() {
+    public AuthorisedAct act() {
         return act;
     }
 

@@ -17,7 +17,8 @@ public final class LabelLotDateReader {
     private LabelLotDateReader() {}
 
     /** @param faults gets what is misprinted, or contradicts the stated lot and days */
-    public static StepAction.Release of(StepAction.Release stated, ScannedLabelText label, Consumer<MovementRefusal> faults) {
+    public static StepAction.Release of(
+            StepAction.Release stated, ScannedLabelText label, Consumer<MovementRefusal> faults) {
         StepAction.Release printed = StepAction.Release.of(
                 label.lot(),
                 new LotDates(day(label.made(), faults), day(label.expires(), faults), day(label.bestBefore(), faults)));

@@ -2,8 +2,8 @@ package com.jitrace.app.goods.movement.step;
 
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
-import com.jitrace.chain.entry.Act;
-import com.jitrace.chain.entry.Limits;
+import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.ChainLimits;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -38,7 +38,7 @@ public record MovementStep(
         this(row, action, goods, where, Optional.empty(), Map.of());
     }
 
-    public Act act() {
+    public AuthorisedAct act() {
         return action.act();
     }
 
@@ -54,7 +54,7 @@ public record MovementStep(
                 .mapToInt(unit -> depths.getOrDefault(unit, 0))
                 .max()
                 .orElse(0);
-        for (int level = 0; level < Limits.UNIT_DEPTH_MAX; level++) {
+        for (int level = 0; level < ChainLimits.UNIT_DEPTH_MAX; level++) {
             for (MovementStep step : steps) {
                 if (step.action instanceof StepAction.Pack pack) {
                     depths.merge(pack.unit(), depth.applyAsInt(step) + 1, Math::max);

@@ -4,26 +4,26 @@ import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.unit.UnitNumber;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import java.util.Optional;
 
 /** An act with what only this act needs. */
 public sealed interface StepAction {
 
     /** What an authorisation must allow. */
-    default Act act() {
+    default AuthorisedAct act() {
         return switch (this) {
-            case Release release -> Act.RELEASE;
-            case Pack pack -> Act.PACK;
-            case Unpack unpack -> Act.UNPACK;
-            case Ship ship -> Act.SHIP;
-            case Transfer transfer -> Act.SHIP;
-            case Receive receive -> Act.RECEIVE;
-            case Sell sell -> Act.SELL;
-            case Supply supply -> Act.SELL;
-            case Cancel cancel -> Act.CANCEL;
-            case Return back -> Act.RETURN;
-            case PackStep step -> Act.OBSERVE;
+            case Release release -> AuthorisedAct.RELEASE;
+            case Pack pack -> AuthorisedAct.PACK;
+            case Unpack unpack -> AuthorisedAct.UNPACK;
+            case Ship ship -> AuthorisedAct.SHIP;
+            case Transfer transfer -> AuthorisedAct.SHIP;
+            case Receive receive -> AuthorisedAct.RECEIVE;
+            case Sell sell -> AuthorisedAct.SELL;
+            case Supply supply -> AuthorisedAct.SELL;
+            case Cancel cancel -> AuthorisedAct.CANCEL;
+            case Return back -> AuthorisedAct.RETURN;
+            case PackStep step -> AuthorisedAct.OBSERVE;
             case Unpredictable other -> other.recordedAs();
         };
     }
@@ -116,5 +116,5 @@ public sealed interface StepAction {
      * Stands for a correction or for work at the bench in a list that is only checked. Custody and packs are not asked about later steps with its
      * goods, whose state is known only once it is final.
      */
-    record Unpredictable(Act recordedAs) implements StepAction {}
+    record Unpredictable(AuthorisedAct recordedAs) implements StepAction {}
 }

@@ -5,7 +5,7 @@
  *
  * <h2>Movements</h2>
  *
- * <p>Commands, files, EPCIS events and connectors all become a list of {@code Step} values: an {@code Action}, goods,
+ * <p>Commands, files, EPCIS events and connectors all become a list of {@code MovementStep} values: a {@code StepAction}, goods,
  * place, time, the values for packs, and the source row. A command such as {@code ShipGoodsCommand} is usually a list of one.
  * {@code MovementService.check} returns the refusals and findings of each row, and {@code record} writes the
  * accepted steps in one transaction.
@@ -34,7 +34,7 @@
  * <p>A source for signed-in users reads scans with {@code CodeLookup.read}, which also knows adopted serials. From
  * then on, each item has a code.
  *
- * <p>A shipment to another brand becomes an {@code Action.Supply}, which sells the goods. {@code supply.link} then
+ * <p>A shipment to another brand becomes a {@code StepAction.Supply}, which sells the goods. {@code supply.link} then
  * issues, registers and ships their stand-ins in repeatable stages, and {@code goods.supplied} keeps the pairs at the
  * maker, where {@code SupplyWarningListener} follows them.
  *

@@ -241,7 +241,8 @@ public class SerialIndex {
         Set<SerialIndexRepository.Bound> toMake = hidden.isEmpty()
                 ? Set.of()
                 : databases.readOnly(brand, () -> {
-                    AuthorisedProducers makers = new AuthorisedProducers(readModelQueries.authorisations(), clock.millis());
+                    AuthorisedProducers makers =
+                            new AuthorisedProducers(readModelQueries.authorisations(), clock.millis());
                     return withStatus(
                             hidden.stream()
                                     .filter(one -> makers.makes(party.id(), one.productId()))

@@ -24,7 +24,10 @@ public class ApplicationPage {
     private String login = "";
 
     @Inject
-    ApplicationPage(ApplicantStatusService applicantStatusService, AnonymousRateLimits rateLimits, ConsolePageContext consolePageContext) {
+    ApplicationPage(
+            ApplicantStatusService applicantStatusService,
+            AnonymousRateLimits rateLimits,
+            ConsolePageContext consolePageContext) {
         this.applicantStatusService = applicantStatusService;
         this.rateLimits = rateLimits;
         this.consolePageContext = consolePageContext;

@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.domainvalidation.DomainName;
 import com.jitrace.app.organisation.mail.MailRecipient;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
-import com.jitrace.chain.adapter.http.ReadInterface;
+import com.jitrace.chain.adapter.http.ChainHttpApi;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.application.FacesMessage;
@@ -42,7 +42,7 @@ public class ApplyPage {
     private final BrandApplicationService brandApplicationService;
     private final AnonymousRateLimits rateLimits;
     private final ConsolePageContext consolePageContext;
-    private final ReadInterface chain;
+    private final ChainHttpApi chain;
     private String legalName = "";
     private String registrationNumber = "";
     private String displayName = "";
@@ -60,7 +60,7 @@ public class ApplyPage {
             BrandApplicationService brandApplicationService,
             AnonymousRateLimits rateLimits,
             ConsolePageContext consolePageContext,
-            ReadInterface chain,
+            ChainHttpApi chain,
             PublicLicenceService publicLicenceService) {
         this.publicLicenceService = publicLicenceService;
         this.chain = chain;
@@ -72,7 +72,9 @@ public class ApplyPage {
     @PostConstruct
     void load() {
         plans = publicLicenceService.plans();
-        plans.stream().filter(plan -> plan.id().equals(consolePageContext.parameter("plan"))).forEach(plan -> codes = plan.codes());
+        plans.stream()
+                .filter(plan -> plan.id().equals(consolePageContext.parameter("plan")))
+                .forEach(plan -> codes = plan.codes());
     }
 
     public List<LicencePlan> plans() {
@@ -92,7 +94,8 @@ public class ApplyPage {
         if (wait > 0) {
             return consolePageContext.refuse(consolePageContext.say("apply.wait", wait));
         }
-        Optional<MailRecipient> to = MailRecipient.read(mail, consolePageContext.text().language());
+        Optional<MailRecipient> to =
+                MailRecipient.read(mail, consolePageContext.text().language());
         if (to.isEmpty() && !mail.isBlank()) {
             mark("mail.address-bad");
             return null;

@@ -20,7 +20,10 @@ public class ForgotPage {
     private final ConsolePageContext consolePageContext;
 
     @Inject
-    ForgotPage(PasswordLinkService passwordLinkService, AnonymousRateLimits rateLimits, ConsolePageContext consolePageContext) {
+    ForgotPage(
+            PasswordLinkService passwordLinkService,
+            AnonymousRateLimits rateLimits,
+            ConsolePageContext consolePageContext) {
         this.passwordLinkService = passwordLinkService;
         this.rateLimits = rateLimits;
         this.consolePageContext = consolePageContext;

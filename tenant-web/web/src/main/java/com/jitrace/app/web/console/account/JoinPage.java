@@ -16,7 +16,10 @@ public class JoinPage extends PasswordLinkForm {
     private final InvitationService invitationService;
 
     @Inject
-    JoinPage(InvitationService invitationService, AnonymousRateLimits rateLimits, ConsolePageContext consolePageContext) {
+    JoinPage(
+            InvitationService invitationService,
+            AnonymousRateLimits rateLimits,
+            ConsolePageContext consolePageContext) {
         super(rateLimits, consolePageContext);
         this.invitationService = invitationService;
     }

@@ -106,7 +106,8 @@ public class LostLotsList implements TodoSource {
         int shown = ranges.getFirst().lotRecalled() ? ranges.size() : RANGES_SHOWN_MAX;
         return ranges.stream()
                 .limit(shown)
-                .map(range -> new ItemNumberRange(range.ref(), range.firstIndex(), range.lastIndex()).in(consolePageContext.text()))
+                .map(range -> new ItemNumberRange(range.ref(), range.firstIndex(), range.lastIndex())
+                        .in(consolePageContext.text()))
                 .collect(Collectors.joining(", ", "", ranges.size() > shown ? " …" : ""));
     }
 }

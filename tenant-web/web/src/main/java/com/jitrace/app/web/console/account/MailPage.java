@@ -5,9 +5,9 @@ import com.jitrace.app.organisation.account.MailPreferenceService;
 import com.jitrace.app.organisation.mail.MailQueue;
 import com.jitrace.app.organisation.mail.MailRecipient;
 import com.jitrace.app.organisation.mail.QueuedMail;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Navigation;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -74,12 +74,15 @@ public class MailPage {
     }
 
     public @Nullable String ask() {
-        Optional<MailRecipient> to = MailRecipient.read(address, consolePageContext.text().language());
+        Optional<MailRecipient> to =
+                MailRecipient.read(address, consolePageContext.text().language());
         if (to.isEmpty()) {
             return consolePageContext.refuseAt("address", consolePageContext.say("mail.address-bad"));
         }
         Optional<String> refusal = mailPreferenceService.ask(to.get(), password);
-        return refusal.isPresent() ? consolePageContext.refuse(consolePageContext.say(refusal.get())) : consolePageContext.go("mail", "mail.asked");
+        return refusal.isPresent()
+                ? consolePageContext.refuse(consolePageContext.say(refusal.get()))
+                : consolePageContext.go("mail", "mail.asked");
     }
 
     public @Nullable String confirm(String token) {

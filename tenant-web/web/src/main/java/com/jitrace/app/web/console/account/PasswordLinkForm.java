@@ -26,7 +26,9 @@ public abstract class PasswordLinkForm {
             return consolePageContext.refuse(consolePageContext.say("apply.wait", wait));
         }
         String wrong = use(getToken(), password);
-        return wrong.isEmpty() ? consolePageContext.go("signin", done) : consolePageContext.refuse(consolePageContext.say(wrong));
+        return wrong.isEmpty()
+                ? consolePageContext.go("signin", done)
+                : consolePageContext.refuse(consolePageContext.say(wrong));
     }
 
     /** Read from the request itself, from the link or the form: whether the page has the form depends on it before Faces reads any field. */

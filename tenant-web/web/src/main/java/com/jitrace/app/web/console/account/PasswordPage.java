@@ -15,7 +15,10 @@ public class PasswordPage extends PasswordLinkForm {
     private final PasswordLinkService passwordLinkService;
 
     @Inject
-    PasswordPage(PasswordLinkService passwordLinkService, AnonymousRateLimits rateLimits, ConsolePageContext consolePageContext) {
+    PasswordPage(
+            PasswordLinkService passwordLinkService,
+            AnonymousRateLimits rateLimits,
+            ConsolePageContext consolePageContext) {
         super(rateLimits, consolePageContext);
         this.passwordLinkService = passwordLinkService;
     }

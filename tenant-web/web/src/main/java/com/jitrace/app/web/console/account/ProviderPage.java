@@ -7,8 +7,8 @@ import com.jitrace.app.organisation.signon.IdentityProvider;
 import com.jitrace.app.organisation.signon.IdentityProviderException;
 import com.jitrace.app.organisation.signon.IdentityProviderKind;
 import com.jitrace.app.organisation.signon.SignOnSettingsService;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.security.signin.SignOnServlet;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.FacesContext;
@@ -56,7 +56,8 @@ public class ProviderPage {
     }
 
     public String fault() {
-        return consolePageContext.say("provider." + pageAddress.choice("provider", IdentityProviderException.Reason.START_AGAIN));
+        return consolePageContext.say(
+                "provider." + pageAddress.choice("provider", IdentityProviderException.Reason.START_AGAIN));
     }
 
     public boolean isOffered() {
@@ -132,7 +133,9 @@ public class ProviderPage {
                 pageAddress.text("scopes"),
                 pageAddress.text("claim"),
                 groups));
-        return refusal.isPresent() ? consolePageContext.refuse(consolePageContext.say(refusal.get())) : consolePageContext.go("team", "provider.saved");
+        return refusal.isPresent()
+                ? consolePageContext.refuse(consolePageContext.say(refusal.get()))
+                : consolePageContext.go("team", "provider.saved");
     }
 
     public String disconnect() {

@@ -2,8 +2,8 @@ package com.jitrace.app.web.console.account;
 
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLogService;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -22,7 +22,8 @@ public class SecurityPage {
     private final ConsolePageContext consolePageContext;
 
     @Inject
-    SecurityPage(SecurityLogService securityLogService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
+    SecurityPage(
+            SecurityLogService securityLogService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.securityLogService = securityLogService;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;

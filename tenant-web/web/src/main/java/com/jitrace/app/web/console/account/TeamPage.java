@@ -90,7 +90,8 @@ public class TeamPage {
 
     public List<Expected> expected() {
         return teamService.expected().stream()
-                .map(e -> new Expected(e.login(), e.name(), words(e.roles()), consolePageContext.minute(e.until()), e.invitedBy()))
+                .map(e -> new Expected(
+                        e.login(), e.name(), words(e.roles()), consolePageContext.minute(e.until()), e.invitedBy()))
                 .toList();
     }
 
@@ -109,7 +110,8 @@ public class TeamPage {
     }
 
     public @Nullable String invite() {
-        Optional<MailRecipient> to = MailRecipient.read(mail, consolePageContext.text().language());
+        Optional<MailRecipient> to =
+                MailRecipient.read(mail, consolePageContext.text().language());
         if (to.isEmpty() && !mail.isBlank()) {
             return consolePageContext.refuseAt("mail", consolePageContext.say("mail.address-bad"));
         }
@@ -130,7 +132,9 @@ public class TeamPage {
     }
 
     public @Nullable String revoke(String id) {
-        return apiKeyService.revokeAny(id) ? consolePageContext.go("team", "keys.revoked") : consolePageContext.refuse(consolePageContext.say("keys.unknown"));
+        return apiKeyService.revokeAny(id)
+                ? consolePageContext.go("team", "keys.revoked")
+                : consolePageContext.refuse(consolePageContext.say("keys.unknown"));
     }
 
     /** The link of the new invitation; shown only in this answer. */
@@ -192,7 +196,9 @@ public class TeamPage {
     }
 
     private @Nullable String told(TeamService.Change outcome, String key) {
-        return outcome instanceof TeamService.NotDone not ? consolePageContext.refuse(consolePageContext.say(not.code())) : consolePageContext.go("team", key);
+        return outcome instanceof TeamService.NotDone not
+                ? consolePageContext.refuse(consolePageContext.say(not.code()))
+                : consolePageContext.go("team", key);
     }
 
     private Set<Role> chosen() {

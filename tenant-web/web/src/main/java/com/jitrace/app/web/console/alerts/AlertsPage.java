@@ -8,8 +8,8 @@ import com.jitrace.app.channel.alert.AlertWording;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.web.console.insight.FilterOption;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.list.RowSource;
 import com.jitrace.app.web.security.WebSettings;
 import jakarta.enterprise.context.RequestScoped;
@@ -156,6 +156,7 @@ public class AlertsPage {
 
     public List<FilterOption> assigneeOptions() {
         return List.of(
-                new FilterOption("me", consolePageContext.say("alerts.me")), new FilterOption("nobody", consolePageContext.say("alerts.nobody")));
+                new FilterOption("me", consolePageContext.say("alerts.me")),
+                new FilterOption("nobody", consolePageContext.say("alerts.nobody")));
     }
 }

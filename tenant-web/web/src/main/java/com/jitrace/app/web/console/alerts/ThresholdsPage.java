@@ -73,7 +73,10 @@ public class ThresholdsPage {
                 isRedByHand(),
                 number("divertedItems"),
                 number("divertedPercent"));
-        thresholds.faults().forEach(field -> consolePageContext.refuseAt(field, consolePageContext.say("thresholds.range." + field)));
+        thresholds
+                .faults()
+                .forEach(field ->
+                        consolePageContext.refuseAt(field, consolePageContext.say("thresholds.range." + field)));
         return thresholds.faults().isEmpty() ? Optional.of(thresholds) : Optional.empty();
     }
 

@@ -3,8 +3,8 @@ package com.jitrace.app.web.console.attachment;
 import com.jitrace.app.supply.attachment.AttachmentAccess;
 import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.supply.attachment.AttachmentScope;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.model.SelectItem;
 import jakarta.inject.Inject;
@@ -27,7 +27,10 @@ public class AttachmentChoices {
 
     @Inject
     AttachmentChoices(
-            AttachmentAccess access, AttachmentReader attachmentReader, PageAddress pageAddress, ConsolePageContext consolePageContext) {
+            AttachmentAccess access,
+            AttachmentReader attachmentReader,
+            PageAddress pageAddress,
+            ConsolePageContext consolePageContext) {
         this.access = access;
         this.attachmentReader = attachmentReader;
         this.pageAddress = pageAddress;
@@ -67,7 +70,10 @@ public class AttachmentChoices {
         List<SelectItem> kinds = chosen().stream()
                 .flatMap(scope -> scope.kinds().open().stream()
                         .map(id -> new SelectItem(
-                                id, scope.kinds().label(id).in(consolePageContext.text().language()))))
+                                id,
+                                scope.kinds()
+                                        .label(id)
+                                        .in(consolePageContext.text().language()))))
                 .toList();
         return kinds.size() == 1
                 ? kinds

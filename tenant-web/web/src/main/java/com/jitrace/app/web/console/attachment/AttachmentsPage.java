@@ -60,7 +60,8 @@ public class AttachmentsPage {
                 switch (mediaUploadService.takeDocument(in)) {
                     case MediaUploadService.Taken taken -> form.keep(taken.hash(), file.getName());
                     case MediaUploadService.NotTaken why -> {
-                        return consolePageContext.refuseAt("document", consolePageContext.say(why.reason(), why.megabytesMax()));
+                        return consolePageContext.refuseAt(
+                                "document", consolePageContext.say(why.reason(), why.megabytesMax()));
                     }
                 }
             }

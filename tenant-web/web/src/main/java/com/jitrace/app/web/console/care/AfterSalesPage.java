@@ -26,7 +26,8 @@ public class AfterSalesPage {
     private String partner = "";
 
     @Inject
-    AfterSalesPage(WarrantyService warrantyService, WorkshopService workshopService, ConsolePageContext consolePageContext) {
+    AfterSalesPage(
+            WarrantyService warrantyService, WorkshopService workshopService, ConsolePageContext consolePageContext) {
         this.warrantyService = warrantyService;
         this.workshopService = workshopService;
         this.consolePageContext = consolePageContext;
@@ -69,7 +70,9 @@ public class AfterSalesPage {
     }
 
     private @Nullable String told(Optional<AfterSalesRefusal> refusal, String done) {
-        return refusal.isPresent() ? consolePageContext.refuse(consolePageContext.say(refusal.get().textKey())) : consolePageContext.go("aftersales", done);
+        return refusal.isPresent()
+                ? consolePageContext.refuse(consolePageContext.say(refusal.get().textKey()))
+                : consolePageContext.go("aftersales", done);
     }
 
     public String getProduct() {

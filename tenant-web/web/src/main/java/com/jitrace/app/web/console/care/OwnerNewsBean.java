@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.care;
 
-import com.jitrace.app.consumer.message.OwnerNewsletter;
 import com.jitrace.app.consumer.message.BrandNewsService;
+import com.jitrace.app.consumer.message.OwnerNewsletter;
 import com.jitrace.app.consumer.service.AfterSalesRefusal;
 import com.jitrace.app.text.Languages;
 import com.jitrace.app.web.console.layout.ConsolePageContext;

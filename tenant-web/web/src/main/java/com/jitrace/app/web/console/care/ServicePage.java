@@ -11,8 +11,8 @@ import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -98,8 +98,8 @@ public class ServicePage {
     private ShownBook show(ServiceBookService.OpenBook book) {
         Verdict verdict = book.item().verdict();
         VerdictWording wording = new VerdictWording(verdict, consolePageContext.text());
-        ServiceBookViewService.ItemCare care =
-                serviceBookViewService.read(book.item(), consolePageContext.text().language());
+        ServiceBookViewService.ItemCare care = serviceBookViewService.read(
+                book.item(), consolePageContext.text().language());
         return new ShownBook(
                 book,
                 care,

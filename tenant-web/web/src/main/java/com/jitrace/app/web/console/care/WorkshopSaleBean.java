@@ -4,8 +4,8 @@ import com.jitrace.app.consumer.service.AfterSalesRefusal;
 import com.jitrace.app.consumer.service.WorkshopSaleService;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -49,7 +49,8 @@ public class WorkshopSaleBean {
                 sales.report(pageAddress.text("code"), place.where().orElseThrow(), LocalDate.parse(day));
         return refusal.isPresent()
                 ? consolePageContext.refuse(consolePageContext.say(refusal.get().textKey()))
-                : consolePageContext.go("service?code=" + pageAddress.encoded(pageAddress.text("code")), "service.sale-reported");
+                : consolePageContext.go(
+                        "service?code=" + pageAddress.encoded(pageAddress.text("code")), "service.sale-reported");
     }
 
     public PlaceForm getPlace() {

@@ -3,8 +3,8 @@ package com.jitrace.app.web.console.cases;
 import com.jitrace.app.channel.casework.CaseStepResult;
 import com.jitrace.app.channel.question.PartnerCaseQuestion;
 import com.jitrace.app.channel.question.QuestionAnswerService;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -21,7 +21,10 @@ public class BrandQuestionList {
     private @Nullable List<PartnerCaseQuestion> questions;
 
     @Inject
-    BrandQuestionList(QuestionAnswerService questionAnswerService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
+    BrandQuestionList(
+            QuestionAnswerService questionAnswerService,
+            PageAddress pageAddress,
+            ConsolePageContext consolePageContext) {
         this.questionAnswerService = questionAnswerService;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;

@@ -18,8 +18,8 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.list.ListUrlState;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
@@ -45,7 +45,11 @@ public class CasePage {
     private @Nullable ListRows<ProblemReport> reports;
 
     @Inject
-    CasePage(CaseViewService caseViewService, CurrentUser user, PageAddress pageAddress, ConsolePageContext consolePageContext) {
+    CasePage(
+            CaseViewService caseViewService,
+            CurrentUser user,
+            PageAddress pageAddress,
+            ConsolePageContext consolePageContext) {
         this.caseViewService = caseViewService;
         this.user = user;
         this.pageAddress = pageAddress;

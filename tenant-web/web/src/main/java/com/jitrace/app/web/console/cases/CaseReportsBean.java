@@ -3,8 +3,8 @@ package com.jitrace.app.web.console.cases;
 import com.jitrace.app.channel.casework.CaseStepResult;
 import com.jitrace.app.channel.casework.CaseViewService;
 import com.jitrace.app.consumer.report.ReportHandlingService;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -48,7 +48,8 @@ public class CaseReportsBean {
                 caseViewService.unclosedReports(page.id(), pageAddress.number("until", 0)), answer);
         return closed.isPresent()
                 ? page.after(CaseStepResult.DONE, "reports.closed-many", closed.getAsInt())
-                : consolePageContext.refuse(consolePageContext.say("reports.answer-needed", ReportHandlingService.ANSWER_CHARACTERS_MAX));
+                : consolePageContext.refuse(
+                        consolePageContext.say("reports.answer-needed", ReportHandlingService.ANSWER_CHARACTERS_MAX));
     }
 
     public String getAnswer() {

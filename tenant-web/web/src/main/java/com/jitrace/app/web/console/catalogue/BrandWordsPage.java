@@ -64,7 +64,8 @@ public class BrandWordsPage {
     }
 
     public Language language() {
-        return Language.ofTag(consolePageContext.parameter("tab")).orElse(consolePageContext.text().language());
+        return Language.ofTag(consolePageContext.parameter("tab"))
+                .orElse(consolePageContext.text().language());
     }
 
     /** The languages that have a text. */

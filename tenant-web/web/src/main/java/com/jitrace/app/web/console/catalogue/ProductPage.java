@@ -158,7 +158,8 @@ public class ProductPage implements Serializable {
             boolean newUnit = productService.setUnit(gtin, unit);
             String withoutVersion =
                     productService.setSku(gtin, sku) || newUnit ? "product.sku-saved" : "products.nothing-new";
-            return consolePageContext.go("products", described.products() > 0 ? "product.saved" : withoutVersion, name.strip());
+            return consolePageContext.go(
+                    "products", described.products() > 0 ? "product.saved" : withoutVersion, name.strip());
         });
     }
 
@@ -170,7 +171,8 @@ public class ProductPage implements Serializable {
             if (!now.equals(drafted)) {
                 productDraftService.discard(drafted);
             }
-            return consolePageContext.go(published ? "product?tab=change&id=" + id : "product?draft=" + now, "draft.kept");
+            return consolePageContext.go(
+                    published ? "product?tab=change&id=" + id : "product?draft=" + now, "draft.kept");
         });
     }
 
@@ -202,7 +204,8 @@ public class ProductPage implements Serializable {
                 translations.stream()
                         .collect(Collectors.toMap(row -> row.getLanguage().tag(), TranslationRow::words)));
         if (outcome instanceof ProductService.Faulty faulty) {
-            faulty.problems().forEach(problem -> consolePageContext.refuseAt(field(problem.field()), sentence(problem)));
+            faulty.problems()
+                    .forEach(problem -> consolePageContext.refuseAt(field(problem.field()), sentence(problem)));
             return null;
         }
         return next.apply((ProductService.Described) outcome);

@@ -58,9 +58,11 @@ public class ProductPicturesBean implements Serializable {
         }
         switch (pictureService.take(bytes(chosen))) {
             case PictureService.NotTaken unreadable ->
-                consolePageContext.refuse(consolePageContext.say("product.not-a-picture", PictureService.UPLOAD_BYTES_MAX >> 20));
+                consolePageContext.refuse(
+                        consolePageContext.say("product.not-a-picture", PictureService.UPLOAD_BYTES_MAX >> 20));
             case PictureService.NoSpace full ->
-                consolePageContext.refuse(consolePageContext.say("product.no-space-for-pictures", PictureService.SPACE_BYTES_MAX >> 20));
+                consolePageContext.refuse(
+                        consolePageContext.say("product.no-space-for-pictures", PictureService.SPACE_BYTES_MAX >> 20));
             case PictureService.Taken taken -> {
                 if (!hashes.contains(taken.hash())) {
                     hashes.add(taken.hash());

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.catalogue;
 
 import com.jitrace.app.goods.catalogue.ProductService;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -17,7 +17,8 @@ public class ProductWithdrawalBean {
     private final ConsolePageContext consolePageContext;
 
     @Inject
-    ProductWithdrawalBean(ProductService productService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
+    ProductWithdrawalBean(
+            ProductService productService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.productService = productService;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;

@@ -1,14 +1,14 @@
 package com.jitrace.app.web.console.connection;
 
-import com.jitrace.app.exchange.webhook.ChatWebhookForm;
 import com.jitrace.app.exchange.webhook.ChatServiceKind;
 import com.jitrace.app.exchange.webhook.ChatSettings;
+import com.jitrace.app.exchange.webhook.ChatWebhookForm;
 import com.jitrace.app.exchange.webhook.Webhook;
 import com.jitrace.app.exchange.webhook.WebhookService;
 import com.jitrace.app.organisation.notification.NotificationTopic;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -36,7 +36,11 @@ public class ChatEditor {
     private final ConsolePageContext consolePageContext;
 
     @Inject
-    ChatEditor(WebhookService webhookService, ConnectionsPage page, PageAddress pageAddress, ConsolePageContext consolePageContext) {
+    ChatEditor(
+            WebhookService webhookService,
+            ConnectionsPage page,
+            PageAddress pageAddress,
+            ConsolePageContext consolePageContext) {
         this.webhookService = webhookService;
         this.page = page;
         this.pageAddress = pageAddress;
@@ -95,11 +99,14 @@ public class ChatEditor {
         String id = pageAddress.text("id");
         if (!id.isEmpty()) {
             Optional<WebhookService.NotSaved> fault = webhookService.change(id, form);
-            return fault.isPresent() ? refuse(fault.get()) : consolePageContext.go("connections?id=" + id, "webhook.chat-saved");
+            return fault.isPresent()
+                    ? refuse(fault.get())
+                    : consolePageContext.go("connections?id=" + id, "webhook.chat-saved");
         }
         return switch (webhookService.add(form)) {
             case WebhookService.NotSaved not -> refuse(not);
-            case WebhookService.Added added -> consolePageContext.go("connections?id=" + added.id(), "webhook.chat-saved");
+            case WebhookService.Added added ->
+                consolePageContext.go("connections?id=" + added.id(), "webhook.chat-saved");
         };
     }
 

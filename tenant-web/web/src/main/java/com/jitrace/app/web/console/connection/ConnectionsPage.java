@@ -6,8 +6,8 @@ import com.jitrace.app.exchange.webhook.WebhookAttempt;
 import com.jitrace.app.exchange.webhook.WebhookLogEntry;
 import com.jitrace.app.exchange.webhook.WebhookLogService;
 import com.jitrace.app.exchange.webhook.WebhookResendService;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -110,14 +110,16 @@ public class ConnectionsPage {
         if (webhook.source() == Webhook.Source.SUBSCRIPTION) {
             return consolePageContext.say("webhook.subscription");
         }
-        return webhook.types().isEmpty() ? consolePageContext.say("webhook.all-types") : String.join(", ", webhook.types());
+        return webhook.types().isEmpty()
+                ? consolePageContext.say("webhook.all-types")
+                : String.join(", ", webhook.types());
     }
 
     public String next(WebhookLogEntry message) {
         return chosen().stream()
                 .filter(webhook -> isOn(webhook) && message.state() == WebhookLogEntry.State.PENDING)
-                .map(webhook ->
-                        consolePageContext.say("webhook.next", consolePageContext.minute(Math.max(message.dueAt(), webhook.pausedUntil()))))
+                .map(webhook -> consolePageContext.say(
+                        "webhook.next", consolePageContext.minute(Math.max(message.dueAt(), webhook.pausedUntil()))))
                 .findFirst()
                 .orElse("");
     }

@@ -4,8 +4,8 @@ import com.jitrace.app.exchange.webhook.Webhook;
 import com.jitrace.app.exchange.webhook.WebhookForm;
 import com.jitrace.app.exchange.webhook.WebhookService;
 import com.jitrace.app.text.SpellingNormaliser;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -28,7 +28,11 @@ public class WebhookEditor {
     private final ConsolePageContext consolePageContext;
 
     @Inject
-    WebhookEditor(WebhookService webhookService, ConnectionsPage page, PageAddress pageAddress, ConsolePageContext consolePageContext) {
+    WebhookEditor(
+            WebhookService webhookService,
+            ConnectionsPage page,
+            PageAddress pageAddress,
+            ConsolePageContext consolePageContext) {
         this.webhookService = webhookService;
         this.page = page;
         this.pageAddress = pageAddress;
@@ -59,7 +63,9 @@ public class WebhookEditor {
         String id = pageAddress.text("id");
         if (!id.isEmpty()) {
             Optional<WebhookService.NotSaved> fault = webhookService.change(id, form);
-            return fault.isPresent() ? refuse(fault.get()) : consolePageContext.go("connections?id=" + id, "webhook.saved");
+            return fault.isPresent()
+                    ? refuse(fault.get())
+                    : consolePageContext.go("connections?id=" + id, "webhook.saved");
         }
         return switch (webhookService.add(form)) {
             case WebhookService.NotSaved not -> refuse(not);
@@ -77,15 +83,21 @@ public class WebhookEditor {
     }
 
     public @Nullable String switchOn(String id) {
-        return webhookService.switchOn(id) ? consolePageContext.go("connections?id=" + id, "webhook.switched-on") : unknown();
+        return webhookService.switchOn(id)
+                ? consolePageContext.go("connections?id=" + id, "webhook.switched-on")
+                : unknown();
     }
 
     public @Nullable String switchOff(String id) {
-        return webhookService.switchOff(id) ? consolePageContext.go("connections?id=" + id, "webhook.switched-off") : unknown();
+        return webhookService.switchOff(id)
+                ? consolePageContext.go("connections?id=" + id, "webhook.switched-off")
+                : unknown();
     }
 
     public @Nullable String delete() {
-        return webhookService.delete(pageAddress.text("id")) ? consolePageContext.go("connections", "webhook.deleted") : unknown();
+        return webhookService.delete(pageAddress.text("id"))
+                ? consolePageContext.go("connections", "webhook.deleted")
+                : unknown();
     }
 
     private @Nullable String refuse(WebhookService.NotSaved not) {

@@ -11,8 +11,8 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.RequestScoped;
@@ -34,7 +34,10 @@ public class DisputesPage implements TodoSource {
     private @Nullable List<DisputeDecisionService.DisputeFile> files;
 
     @Inject
-    DisputesPage(DisputeDecisionService disputeDecisionService, ConsolePageContext consolePageContext, PageAddress pageAddress) {
+    DisputesPage(
+            DisputeDecisionService disputeDecisionService,
+            ConsolePageContext consolePageContext,
+            PageAddress pageAddress) {
         this.disputeDecisionService = disputeDecisionService;
         this.consolePageContext = consolePageContext;
         this.pageAddress = pageAddress;

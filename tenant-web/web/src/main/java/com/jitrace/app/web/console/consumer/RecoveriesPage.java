@@ -9,8 +9,8 @@ import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.RequestScoped;
@@ -29,7 +29,10 @@ public class RecoveriesPage implements TodoSource {
     private @Nullable List<RecoveryDecisionService.CaseFile> all;
 
     @Inject
-    RecoveriesPage(RecoveryDecisionService recoveryDecisionService, ConsolePageContext consolePageContext, PageAddress pageAddress) {
+    RecoveriesPage(
+            RecoveryDecisionService recoveryDecisionService,
+            ConsolePageContext consolePageContext,
+            PageAddress pageAddress) {
         this.pageAddress = pageAddress;
         this.recoveryDecisionService = recoveryDecisionService;
         this.consolePageContext = consolePageContext;

@@ -9,8 +9,8 @@ import com.jitrace.app.geo.Regions;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.console.insight.FilterOption;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -101,7 +101,8 @@ public class ReportsPage {
         OptionalInt closed = reportHandlingService.close(ids, commonAnswer);
         return closed.isPresent()
                 ? consolePageContext.go("reports", "reports.closed-many", closed.getAsInt())
-                : consolePageContext.refuse(consolePageContext.say("reports.answer-needed", ReportHandlingService.ANSWER_CHARACTERS_MAX));
+                : consolePageContext.refuse(
+                        consolePageContext.say("reports.answer-needed", ReportHandlingService.ANSWER_CHARACTERS_MAX));
     }
 
     public String getCommonAnswer() {
@@ -215,7 +216,8 @@ public class ReportsPage {
     private @Nullable String become(ReportStatus status, String told) {
         return reportHandlingService.answer(getId(), status, getAnswer())
                 ? consolePageContext.go("reports", told)
-                : consolePageContext.refuse(consolePageContext.say("reports.not-answered", ReportHandlingService.ANSWER_CHARACTERS_MAX));
+                : consolePageContext.refuse(
+                        consolePageContext.say("reports.not-answered", ReportHandlingService.ANSWER_CHARACTERS_MAX));
     }
 
     /** The id of the open report: 32 hex digits, or "". */

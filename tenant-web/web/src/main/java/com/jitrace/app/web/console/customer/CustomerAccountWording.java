@@ -25,10 +25,17 @@ public class CustomerAccountWording {
     public List<String> warnings(CustomerAccount account) {
         LicenceBalance balance = account.balance();
         return Stream.concat(
-                        account.suspension().map(one -> consolePageContext.say("notice.customer.suspended", one.reason())).stream(),
+                        account
+                                .suspension()
+                                .map(one -> consolePageContext.say("notice.customer.suspended", one.reason()))
+                                .stream(),
                         balance.warnings().stream().map(warning -> switch (warning) {
-                            case ENDS_SOON -> consolePageContext.say("notice.licence.ends-soon", consolePageContext.minute(balance.until()));
-                            case ENDED -> consolePageContext.say("notice.licence.ended", consolePageContext.minute(balance.until()));
+                            case ENDS_SOON ->
+                                consolePageContext.say(
+                                        "notice.licence.ends-soon", consolePageContext.minute(balance.until()));
+                            case ENDED ->
+                                consolePageContext.say(
+                                        "notice.licence.ended", consolePageContext.minute(balance.until()));
                             case FEW_CODES -> consolePageContext.say("notice.licence.few-codes", balance.left());
                             case NO_CODES -> consolePageContext.say("notice.licence.no-codes");
                         }))

@@ -46,7 +46,8 @@ public class CustomerBean {
     }
 
     public @Nullable String decline() {
-        return selectedCustomer.tell("customers.declined", licenceDecisionService.decline(selectedCustomer.account(), reason));
+        return selectedCustomer.tell(
+                "customers.declined", licenceDecisionService.decline(selectedCustomer.account(), reason));
     }
 
     public @Nullable String assign() {
@@ -54,7 +55,8 @@ public class CustomerBean {
     }
 
     public @Nullable String suspend() {
-        return selectedCustomer.tell("customers.suspended", customerSuspensionService.suspend(selectedCustomer.account(), reason));
+        return selectedCustomer.tell(
+                "customers.suspended", customerSuspensionService.suspend(selectedCustomer.account(), reason));
     }
 
     public @Nullable String resume() {
@@ -63,7 +65,9 @@ public class CustomerBean {
     }
 
     public String getPlan() {
-        return plan == null ? selectedCustomer.account().plan().map(LicencePlan::id).orElse("") : plan;
+        return plan == null
+                ? selectedCustomer.account().plan().map(LicencePlan::id).orElse("")
+                : plan;
     }
 
     public void setPlan(@Nullable String plan) {

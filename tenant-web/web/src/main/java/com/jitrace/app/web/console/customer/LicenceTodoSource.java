@@ -63,7 +63,8 @@ public class LicenceTodoSource implements TodoSource {
         return expiringLicenceFinder.all().stream()
                 .filter(one -> !one.past())
                 .map(one -> new Todo(
-                        consolePageContext.say("customers.ends", one.brandName(), consolePageContext.minute(one.until())),
+                        consolePageContext.say(
+                                "customers.ends", one.brandName(), consolePageContext.minute(one.until())),
                         "/console/customer.xhtml?id=" + one.brand()));
     }
 }

@@ -21,7 +21,10 @@ public class LogoBean {
     private final ConsolePageContext consolePageContext;
 
     @Inject
-    LogoBean(PictureService pictureService, BrandPresentationService brandPresentationService, ConsolePageContext consolePageContext) {
+    LogoBean(
+            PictureService pictureService,
+            BrandPresentationService brandPresentationService,
+            ConsolePageContext consolePageContext) {
         this.pictureService = pictureService;
         this.brandPresentationService = brandPresentationService;
         this.consolePageContext = consolePageContext;
@@ -40,10 +43,14 @@ public class LogoBean {
             return switch (pictureService.take(in.readNBytes(PictureService.UPLOAD_BYTES_MAX + 1))) {
                 case PictureService.Taken taken -> keep(taken.hash(), "logo.saved");
                 case PictureService.NotTaken unreadable ->
-                    consolePageContext.refuseAt("file", consolePageContext.say("product.not-a-picture", PictureService.UPLOAD_BYTES_MAX >> 20));
+                    consolePageContext.refuseAt(
+                            "file",
+                            consolePageContext.say("product.not-a-picture", PictureService.UPLOAD_BYTES_MAX >> 20));
                 case PictureService.NoSpace full ->
                     consolePageContext.refuseAt(
-                            "file", consolePageContext.say("product.no-space-for-pictures", PictureService.SPACE_BYTES_MAX >> 20));
+                            "file",
+                            consolePageContext.say(
+                                    "product.no-space-for-pictures", PictureService.SPACE_BYTES_MAX >> 20));
             };
         }
     }

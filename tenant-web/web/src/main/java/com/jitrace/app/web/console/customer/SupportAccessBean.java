@@ -40,7 +40,8 @@ public class SupportAccessBean {
     public String inForce() {
         return supportGrantService
                 .inForce()
-                .map(grant -> consolePageContext.say("support.in-force", grant.grantedBy(), consolePageContext.minute(grant.until())))
+                .map(grant -> consolePageContext.say(
+                        "support.in-force", grant.grantedBy(), consolePageContext.minute(grant.until())))
                 .orElse("");
     }
 

@@ -36,7 +36,8 @@ public class SupportBanner {
     public String grantOf(String brand) {
         return supportSessionService
                 .grantOf(brand)
-                .map(grant -> consolePageContext.say("support.in-force", grant.grantedBy(), consolePageContext.minute(grant.until())))
+                .map(grant -> consolePageContext.say(
+                        "support.in-force", grant.grantedBy(), consolePageContext.minute(grant.until())))
                 .orElse("");
     }
 

@@ -22,8 +22,8 @@ import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.PlaceField;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.FacesContext;
 import jakarta.inject.Inject;
@@ -207,7 +207,8 @@ public class FilePage {
     public String stopped() {
         return !isOpen() || job().isEmpty()
                 ? ""
-                : (consolePageContext.say("import.job-ended", file().orElseThrow().recorded()) + " "
+                : (consolePageContext.say(
+                                        "import.job-ended", file().orElseThrow().recorded()) + " "
                                 + consolePageContext.say(
                                         job().getFirst().reason(),
                                         job().getFirst().argument()))

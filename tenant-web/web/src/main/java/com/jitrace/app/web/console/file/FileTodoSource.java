@@ -2,8 +2,8 @@ package com.jitrace.app.web.console.file;
 
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.importing.FileImportService;
-import com.jitrace.app.web.console.layout.Navigation;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.Navigation;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.Dependent;
@@ -30,7 +30,8 @@ class FileTodoSource implements TodoSource {
                 ? List.of()
                 : fileImportService.unfinished().stream()
                         .map(file -> new Todo(
-                                consolePageContext.say("home.import", consolePageContext.say("import.kind." + file.kind())),
+                                consolePageContext.say(
+                                        "home.import", consolePageContext.say("import.kind." + file.kind())),
                                 FilePage.address(file.id())))
                         .toList();
     }

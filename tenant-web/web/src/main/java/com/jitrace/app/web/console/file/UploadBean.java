@@ -98,7 +98,8 @@ public class UploadBean {
     public @Nullable String checkPassports(String pack, String subject) throws IOException {
         return upload(
                 PassportImporter.KIND,
-                PassportImporter.options(pack, subject, consolePageContext.text().language()));
+                PassportImporter.options(
+                        pack, subject, consolePageContext.text().language()));
     }
 
     public @Nullable String checkAttachments(String party, String fileKind) throws IOException {
@@ -112,7 +113,8 @@ public class UploadBean {
     }
 
     public @Nullable String checkVouchers() throws IOException {
-        return upload(VoucherImporter.KIND, ImportOptions.of(VoucherImporter.CAMPAIGN, consolePageContext.parameter("id")));
+        return upload(
+                VoucherImporter.KIND, ImportOptions.of(VoucherImporter.CAMPAIGN, consolePageContext.parameter("id")));
     }
 
     public @Nullable String checkSerials(ImportOptions options) throws IOException {

@@ -4,8 +4,8 @@ import com.jitrace.app.channel.flow.ChannelViewService;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.web.console.insight.FilterOption;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -25,7 +25,8 @@ public class ChannelFilters {
     private ChannelViewService.@Nullable Choices choices;
 
     @Inject
-    ChannelFilters(ChannelViewService channelViewService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
+    ChannelFilters(
+            ChannelViewService channelViewService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.channelViewService = channelViewService;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
@@ -59,8 +60,8 @@ public class ChannelFilters {
                         Stream.concat(countries.stream(), regions),
                         Stream.of(chosen).filter(place -> !place.isEmpty()))
                 .distinct()
-                .map(code ->
-                        new FilterOption(code, Regions.name(code, consolePageContext.text().language())))
+                .map(code -> new FilterOption(
+                        code, Regions.name(code, consolePageContext.text().language())))
                 .sorted(Comparator.comparing(FilterOption::label, Collator.getInstance(consolePageContext.locale())))
                 .toList();
     }

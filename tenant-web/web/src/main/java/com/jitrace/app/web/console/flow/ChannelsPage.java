@@ -4,15 +4,15 @@ import com.jitrace.app.channel.flow.ChannelFilter;
 import com.jitrace.app.channel.flow.ChannelViewService;
 import com.jitrace.app.channel.flow.CheckCounts;
 import com.jitrace.app.channel.flow.DailyCheckSum;
-import com.jitrace.app.channel.flow.RegionalGoodsFlow;
 import com.jitrace.app.channel.flow.OutOfTerritoryItems;
 import com.jitrace.app.channel.flow.PartnerDiversionRank;
 import com.jitrace.app.channel.flow.PlaceCheckSum;
+import com.jitrace.app.channel.flow.RegionalGoodsFlow;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -45,7 +45,8 @@ public class ChannelsPage {
     private @Nullable List<?> rows;
 
     @Inject
-    ChannelsPage(ChannelViewService channelViewService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
+    ChannelsPage(
+            ChannelViewService channelViewService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.channelViewService = channelViewService;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.flow;
 
 import com.jitrace.app.channel.flow.CheckCounts;
-import com.jitrace.app.channel.flow.RegionalGoodsFlow;
 import com.jitrace.app.channel.flow.OutOfTerritoryItems;
 import com.jitrace.app.channel.flow.PlaceCheckSum;
+import com.jitrace.app.channel.flow.RegionalGoodsFlow;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.MapOutline;
 import com.jitrace.app.geo.MapOutline.Box;

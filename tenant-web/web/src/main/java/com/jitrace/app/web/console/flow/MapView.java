@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.flow;
 
-import com.jitrace.app.channel.flow.RegionalGoodsFlow;
 import com.jitrace.app.channel.flow.PlaceCheckSum;
+import com.jitrace.app.channel.flow.RegionalGoodsFlow;
 import com.jitrace.app.geo.MapOutline;
 import com.jitrace.app.geo.MapOutline.Box;
 import com.jitrace.app.geo.MapOutlines;
@@ -40,8 +40,14 @@ record MapView(Box box, List<String> countries) {
                 flows.stream().filter(flow -> !flow.from().isEmpty()).toList();
         List<String> main = Stream.of(
                         mostOf(placed, PlaceCheckSum::place, sum -> sum.checks().all()),
-                        mostOf(flows, RegionalGoodsFlow::to, flow -> flow.outside().items()),
-                        mostOf(drawn, RegionalGoodsFlow::from, flow -> flow.outside().items()))
+                        mostOf(
+                                flows,
+                                RegionalGoodsFlow::to,
+                                flow -> flow.outside().items()),
+                        mostOf(
+                                drawn,
+                                RegionalGoodsFlow::from,
+                                flow -> flow.outside().items()))
                 .flatMap(List::stream)
                 .distinct()
                 .toList();

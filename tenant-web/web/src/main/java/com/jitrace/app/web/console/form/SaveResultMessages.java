@@ -36,9 +36,11 @@ public class SaveResultMessages {
     public @Nullable String refuse(List<FieldFault> faults) {
         faults.stream()
                 .limit(FAULTS_SHOWN_MAX)
-                .forEach(fault -> consolePageContext.refuseAt(fault.line() == 0 ? fault.field() : "", fault.in(consolePageContext.text())));
+                .forEach(fault -> consolePageContext.refuseAt(
+                        fault.line() == 0 ? fault.field() : "", fault.in(consolePageContext.text())));
         return faults.size() > FAULTS_SHOWN_MAX
-                ? consolePageContext.refuse(consolePageContext.say("list.more-faults", faults.size() - FAULTS_SHOWN_MAX))
+                ? consolePageContext.refuse(
+                        consolePageContext.say("list.more-faults", faults.size() - FAULTS_SHOWN_MAX))
                 : null;
     }
 }

@@ -53,7 +53,8 @@ public class CasesPage {
         if (done instanceof CasePackingService.Packed packed) {
             return packed.pallet().isEmpty()
                     ? consolePageContext.go("units", "cases.packed", packed.items(), packed.cases())
-                    : consolePageContext.go("units", "cases.on-pallet", packed.items(), packed.cases(), packed.pallet());
+                    : consolePageContext.go(
+                            "units", "cases.on-pallet", packed.items(), packed.cases(), packed.pallet());
         }
         CasePackingService.Stopped stopped = (CasePackingService.Stopped) done;
         return movementResultMessages.tell("units", "pack", new RecordingResult.NotRecorded(stopped.refusals()));
@@ -74,7 +75,8 @@ public class CasesPage {
     private String words(ProductListQueries.@Nullable Unreleased free) {
         return free == null
                 ? consolePageContext.say("cases.none-free")
-                : consolePageContext.say("cases.free", ItemNumberConversion.of(free.first(), free.last()), free.others());
+                : consolePageContext.say(
+                        "cases.free", ItemNumberConversion.of(free.first(), free.last()), free.others());
     }
 
     public RangeForm getRange() {

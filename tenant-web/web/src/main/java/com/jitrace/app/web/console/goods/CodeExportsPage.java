@@ -96,12 +96,18 @@ public class CodeExportsPage {
 
     /** The page of an order shows only its own files. */
     private boolean isShown(String ref) {
-        return consolePageContext.parameter("batch").isEmpty() || consolePageContext.parameter("batch").equals(ref);
+        return consolePageContext.parameter("batch").isEmpty()
+                || consolePageContext.parameter("batch").equals(ref);
     }
 
     private Download download(CodeDownload row) {
         return new Download(
-                row.ref(), row.fileName(), row.accountName(), consolePageContext.minute(row.at()), row.rowsGiven(), row.sha256());
+                row.ref(),
+                row.fileName(),
+                row.accountName(),
+                consolePageContext.minute(row.at()),
+                row.rowsGiven(),
+                row.sha256());
     }
 
     private Row row(Job job) {
@@ -126,7 +132,8 @@ public class CodeExportsPage {
         int last = Math.toIntExact(asked.whole("last"));
         boolean labels = !asked.text("format").equals("CSV");
         boolean secret = !labels && (asked.get("secret").isEmpty() || asked.whole("secret") == 1);
-        return consolePageContext.say("export.what", last - first + 1, asked.text("batch"), ItemNumberConversion.of(first, last))
+        return consolePageContext.say(
+                        "export.what", last - first + 1, asked.text("batch"), ItemNumberConversion.of(first, last))
                 + " · "
                 + consolePageContext.say(
                         labels

@@ -92,7 +92,8 @@ public class CodeOrderWording {
                 batch.count(),
                 batch.orderedAt(),
                 state,
-                consolePageContext.say(state.equals("waiting") && !advice.isEmpty() ? "codes.state.held" : "codes.state." + state),
+                consolePageContext.say(
+                        state.equals("waiting") && !advice.isEmpty() ? "codes.state.held" : "codes.state." + state),
                 advice,
                 job == null ? 0 : job.done());
     }

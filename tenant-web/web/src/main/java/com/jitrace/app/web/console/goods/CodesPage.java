@@ -2,8 +2,8 @@ package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.insight.stock.ProductListQueries;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -51,7 +51,8 @@ public class CodesPage {
     public @Nullable String order() {
         CodeOrderService.Order outcome = codeOrderService.order(product, count);
         if (outcome instanceof CodeOrderService.NotOrdered not) {
-            return consolePageContext.refuseAt(product.isEmpty() ? "product" : "count", consolePageContext.say(not.code(), not.argument()));
+            return consolePageContext.refuseAt(
+                    product.isEmpty() ? "product" : "count", consolePageContext.say(not.code(), not.argument()));
         }
         return consolePageContext.go("codes", "codes.ordered", count, ((CodeOrderService.Ordered) outcome).ref());
     }

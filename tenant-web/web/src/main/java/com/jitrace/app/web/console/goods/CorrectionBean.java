@@ -21,7 +21,10 @@ public class CorrectionBean {
     private String confirmation = "";
 
     @Inject
-    CorrectionBean(MovementService movementService, MovementResultMessages movementResultMessages, ConsolePageContext consolePageContext) {
+    CorrectionBean(
+            MovementService movementService,
+            MovementResultMessages movementResultMessages,
+            ConsolePageContext consolePageContext) {
         this.movementService = movementService;
         this.movementResultMessages = movementResultMessages;
         this.consolePageContext = consolePageContext;
@@ -34,7 +37,9 @@ public class CorrectionBean {
         return place.unread()
                 ? movementResultMessages.noPlace(place)
                 : movementResultMessages.tell(
-                        "goods", "correct", movementService.record(new CorrectRecordCommand(submission, place.where())));
+                        "goods",
+                        "correct",
+                        movementService.record(new CorrectRecordCommand(submission, place.where())));
     }
 
     public PlaceForm getPlace() {

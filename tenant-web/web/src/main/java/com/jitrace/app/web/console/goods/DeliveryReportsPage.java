@@ -107,11 +107,14 @@ public class DeliveryReportsPage implements Serializable {
         String product = displayNameLookup.productOf(first.ref());
         return (product.isEmpty() ? "" : product + " · ") + first.ref() + " "
                 + ItemNumberConversion.of(first.span().first(), first.span().last()) + (all.size() > 1 ? " …" : "")
-                + (line.outermost().isEmpty() ? "" : " · " + consolePageContext.say("goods.named-unit", line.outermost()));
+                + (line.outermost().isEmpty()
+                        ? ""
+                        : " · " + consolePageContext.say("goods.named-unit", line.outermost()));
     }
 
     public String partner(DamagedOrMissingPieces line) {
-        return consolePageContext.say(line.byUs() ? "delivery.said-by" : "delivery.sent-by", displayNameLookup.party(line.partner()));
+        return consolePageContext.say(
+                line.byUs() ? "delivery.said-by" : "delivery.sent-by", displayNameLookup.party(line.partner()));
     }
 
     /** Where the pieces are, worded for this side of the delivery. */
@@ -133,7 +136,8 @@ public class DeliveryReportsPage implements Serializable {
     public List<Choice> choices(DamagedOrMissingPieces line) {
         return line.decisions().stream()
                 .filter(decision -> decision != DeliveryDiscrepancyDecision.WRITE_OFF)
-                .map(decision -> new Choice(decision.name(), consolePageContext.say("delivery.do." + key(line, decision))))
+                .map(decision ->
+                        new Choice(decision.name(), consolePageContext.say("delivery.do." + key(line, decision))))
                 .toList();
     }
 
@@ -180,7 +184,8 @@ public class DeliveryReportsPage implements Serializable {
                 }
             }
         }
-        return consolePageContext.go("incoming", "delivery.done." + done, items, displayNameLookup.party(line.partner()));
+        return consolePageContext.go(
+                "incoming", "delivery.done." + done, items, displayNameLookup.party(line.partner()));
     }
 
     /** The typed confirmations, by report. */

@@ -26,7 +26,10 @@ class DeliveryTodoSource implements TodoSource {
     private final ConsolePageContext consolePageContext;
 
     @Inject
-    DeliveryTodoSource(DeliverySettlementService deliverySettlementService, DisplayNameLookup displayNameLookup, ConsolePageContext consolePageContext) {
+    DeliveryTodoSource(
+            DeliverySettlementService deliverySettlementService,
+            DisplayNameLookup displayNameLookup,
+            ConsolePageContext consolePageContext) {
         this.deliverySettlementService = deliverySettlementService;
         this.displayNameLookup = displayNameLookup;
         this.consolePageContext = consolePageContext;
@@ -48,7 +51,10 @@ class DeliveryTodoSource implements TodoSource {
         return pieces.entrySet().stream()
                 .map(one -> {
                     String[] named = one.getKey().split(" ");
-                    return new Todo(consolePageContext.say(named[0], one.getValue(), displayNameLookup.party(named[1])), LIST, true);
+                    return new Todo(
+                            consolePageContext.say(named[0], one.getValue(), displayNameLookup.party(named[1])),
+                            LIST,
+                            true);
                 })
                 .toList();
     }

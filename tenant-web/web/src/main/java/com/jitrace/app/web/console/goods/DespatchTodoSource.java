@@ -31,7 +31,9 @@ class DespatchTodoSource implements TodoSource {
         return despatchQueries.list("", true, 0).stream()
                 .limit(SHOWN_MAX)
                 .map(one -> new Todo(
-                        consolePageContext.say("despatch.to-mend", one.name()), "/console/despatches.xhtml?id=" + one.id(), true))
+                        consolePageContext.say("despatch.to-mend", one.name()),
+                        "/console/despatches.xhtml?id=" + one.id(),
+                        true))
                 .toList();
     }
 }

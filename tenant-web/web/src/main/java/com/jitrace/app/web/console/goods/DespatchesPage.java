@@ -6,8 +6,8 @@ import com.jitrace.app.goods.despatch.DespatchQueries;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.list.RowSource;
 import com.jitrace.app.web.security.PageAccess;
 import jakarta.enterprise.context.RequestScoped;
@@ -60,18 +60,23 @@ public class DespatchesPage {
     public String partner(Despatch despatch) {
         return consolePageContext.say(
                 despatch.byUs() ? "despatch.to" : "despatch.from",
-                goodsNameQueries.parties().getOrDefault(despatch.partner(), consolePageContext.say("despatch.a-partner")));
+                goodsNameQueries
+                        .parties()
+                        .getOrDefault(despatch.partner(), consolePageContext.say("despatch.a-partner")));
     }
 
     public String orders(Despatch despatch) {
-        return despatch.orders().isEmpty() ? "" : consolePageContext.say("despatch.of-order", String.join(", ", despatch.orders()));
+        return despatch.orders().isEmpty()
+                ? ""
+                : consolePageContext.say("despatch.of-order", String.join(", ", despatch.orders()));
     }
 
     public String goods(Despatch despatch) {
         return despatch.shipped().stream()
                 .limit(RANGES_SHOWN_MAX)
-                .map(one -> consolePageContext.items(one.ref() + "/" + one.span().first()
-                        + (one.count() == 1 ? "" : "-" + one.span().last())))
+                .map(one ->
+                        consolePageContext.items(one.ref() + "/" + one.span().first()
+                                + (one.count() == 1 ? "" : "-" + one.span().last())))
                 .collect(Collectors.joining("; ", "", despatch.shipped().size() > RANGES_SHOWN_MAX ? " …" : ""));
     }
 

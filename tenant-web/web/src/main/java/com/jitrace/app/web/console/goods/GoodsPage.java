@@ -3,6 +3,7 @@ package com.jitrace.app.web.console.goods;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.movement.command.MovementCommand;
 import com.jitrace.app.goods.movement.command.PackGoodsCommand;
+import com.jitrace.app.goods.movement.command.PartnerStepCommand;
 import com.jitrace.app.goods.movement.command.ReceiveGoodsCommand;
 import com.jitrace.app.goods.movement.command.ReleaseAndPackCommand;
 import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
@@ -10,7 +11,6 @@ import com.jitrace.app.goods.movement.command.ReleaseRangeCommand;
 import com.jitrace.app.goods.movement.command.ReturnGoodsCommand;
 import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
-import com.jitrace.app.goods.movement.command.PartnerStepCommand;
 import com.jitrace.app.goods.movement.command.UnpackGoodsCommand;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
@@ -18,8 +18,8 @@ import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.form.RangeForm;
 import com.jitrace.app.web.console.insight.GoodsList;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -54,7 +54,12 @@ public class GoodsPage {
     private final ConsolePageContext consolePageContext;
 
     @Inject
-    GoodsPage(GoodsChoices choices, MovementSubmitter submitter, GoodsList list, PageAddress pageAddress, ConsolePageContext consolePageContext) {
+    GoodsPage(
+            GoodsChoices choices,
+            MovementSubmitter submitter,
+            GoodsList list,
+            PageAddress pageAddress,
+            ConsolePageContext consolePageContext) {
         this.choices = choices;
         this.submitter = submitter;
         this.list = list;
@@ -65,7 +70,8 @@ public class GoodsPage {
     @PostConstruct
     void begin() {
         codes = pageAddress.text("scanned");
-        choices.lastPlace().ifPresent(last -> place.show(last, consolePageContext.text().language()));
+        choices.lastPlace()
+                .ifPresent(last -> place.show(last, consolePageContext.text().language()));
     }
 
     /** Records the chosen act for the chosen rows. */
@@ -128,14 +134,16 @@ public class GoodsPage {
     /** The place of the person who records a transfer is not that of the goods. */
     private MovementCommand shipment(Optional<PlaceInput> where, ShipGoodsCommand.PartialCase partialCase) {
         boolean transfer = isTransfer();
-        ShipGoodsCommand shipment =
-                new ShipGoodsCommand(contents(), to, transfer ? Optional.empty() : where, partialCase).with(numbers.advice());
+        ShipGoodsCommand shipment = new ShipGoodsCommand(
+                        contents(), to, transfer ? Optional.empty() : where, partialCase)
+                .with(numbers.advice());
         return transfer ? new PartnerStepCommand(shipment) : shipment;
     }
 
     private @Nullable String sell() {
         return !place.unread() && place.where().isEmpty()
-                ? consolePageContext.refuseAt(pageAddress.text("place-field"), consolePageContext.say("goods.no-region"))
+                ? consolePageContext.refuseAt(
+                        pageAddress.text("place-field"), consolePageContext.say("goods.no-region"))
                 : submit("sell", where -> new SellGoodsCommand(contents(), where.orElseThrow()));
     }
 

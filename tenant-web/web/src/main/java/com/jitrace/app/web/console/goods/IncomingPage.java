@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.delivery.DeliveryComparison;
-import com.jitrace.app.goods.delivery.DeliveryReceiptService;
 import com.jitrace.app.goods.delivery.DeliveryDiscrepancy;
+import com.jitrace.app.goods.delivery.DeliveryReceiptService;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.LastPlaceService;
 import com.jitrace.app.web.console.form.ItemNumberConversion;
@@ -47,7 +47,9 @@ public class IncomingPage {
     @PostConstruct
     void begin() {
         despatch = consolePageContext.parameter("despatch");
-        lastPlaceService.last().ifPresent(last -> place.show(last, consolePageContext.text().language()));
+        lastPlaceService
+                .last()
+                .ifPresent(last -> place.show(last, consolePageContext.text().language()));
     }
 
     public record Row(String kind, String subject, int items) {}
@@ -58,7 +60,8 @@ public class IncomingPage {
                 .compare(typed(), lines(damaged), despatch)
                 .orElse(null);
         if (comparison == null) {
-            return consolePageContext.refuseAt("despatch", DeliveryReceiptService.UNKNOWN_DESPATCH.sentence(consolePageContext.text()));
+            return consolePageContext.refuseAt(
+                    "despatch", DeliveryReceiptService.UNKNOWN_DESPATCH.sentence(consolePageContext.text()));
         }
         missing = comparison.differences().stream()
                 .filter(one -> one.kind() == DeliveryComparison.Kind.MISSING)
@@ -121,7 +124,10 @@ public class IncomingPage {
                 ? List.of()
                 : comparison.differences().stream()
                         .map(one -> new Row(
-                                consolePageContext.say("difference." + one.kind().name()), subject(one.subject()), one.items()))
+                                consolePageContext.say(
+                                        "difference." + one.kind().name()),
+                                subject(one.subject()),
+                                one.items()))
                         .toList();
     }
 

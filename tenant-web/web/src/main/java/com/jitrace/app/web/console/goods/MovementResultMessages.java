@@ -8,8 +8,8 @@ import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.outcome.RefusedRecordService;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.insight.DisplayTexts;
-import com.jitrace.app.web.console.layout.PageWarnings;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageWarnings;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -80,7 +80,10 @@ public class MovementResultMessages {
     private String sentence(MovementRefusal refusal, BlockedGoods blocked) {
         String other = blocked.why().namesParty() ? displayTexts.party(blocked.other()) : blocked.other();
         return refusal.sentence(
-                consolePageContext.text(), name(blocked.goods()), blocked.goods().count(), other);
+                consolePageContext.text(),
+                name(blocked.goods()),
+                blocked.goods().count(),
+                other);
     }
 
     /** Shows them on the next page. */
@@ -116,6 +119,8 @@ public class MovementResultMessages {
         String typed = place.typed();
         return consolePageContext.refuseAt(
                 consolePageContext.parameter("place-field"),
-                near.isEmpty() ? consolePageContext.say("goods.place-unknown", typed) : consolePageContext.say("goods.place-which", typed, near));
+                near.isEmpty()
+                        ? consolePageContext.say("goods.place-unknown", typed)
+                        : consolePageContext.say("goods.place-which", typed, near));
     }
 }

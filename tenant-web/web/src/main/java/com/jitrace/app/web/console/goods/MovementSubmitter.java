@@ -7,9 +7,9 @@ import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.web.console.form.PackInputs;
 import com.jitrace.app.web.console.form.PlaceForm;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.HomePage;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -77,7 +77,8 @@ public class MovementSubmitter {
      * rendered.
      */
     public boolean isOffered(String step) {
-        return offered.equals(step) || !consolePageContext.parameter("f:" + step).isEmpty();
+        return offered.equals(step)
+                || !consolePageContext.parameter("f:" + step).isEmpty();
     }
 
     private static boolean isOnly(MovementBlockReason reason, RecordingResult recorded) {

@@ -14,14 +14,19 @@ public class PlaceField {
     private final ConsolePageContext consolePageContext;
 
     @Inject
-    PlaceField(LastPlaceService lastPlaceService, MovementResultMessages movementResultMessages, ConsolePageContext consolePageContext) {
+    PlaceField(
+            LastPlaceService lastPlaceService,
+            MovementResultMessages movementResultMessages,
+            ConsolePageContext consolePageContext) {
         this.lastPlaceService = lastPlaceService;
         this.movementResultMessages = movementResultMessages;
         this.consolePageContext = consolePageContext;
     }
 
     public void prefill(PlaceForm place) {
-        lastPlaceService.last().ifPresent(last -> place.show(last, consolePageContext.text().language()));
+        lastPlaceService
+                .last()
+                .ifPresent(last -> place.show(last, consolePageContext.text().language()));
     }
 
     /** Keeps the typed place for the next form; false, with the fault shown, when it is not understood. */

@@ -2,8 +2,8 @@ package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.outcome.RecordedGoodsService;
 import com.jitrace.app.web.console.insight.DisplayTexts;
-import com.jitrace.app.web.console.layout.HomePage;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.HomePage;
 import com.jitrace.app.web.console.layout.SubmissionList;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;

@@ -53,7 +53,9 @@ public class GuidePage {
 
     /** What to do about a record that was refused or waits for a signature, or "". */
     public String advice() {
-        return now().lastRecord().map(row -> row.advice(consolePageContext.text())).orElse("");
+        return now().lastRecord()
+                .map(row -> row.advice(consolePageContext.text()))
+                .orElse("");
     }
 
     /** One or none. */

@@ -28,7 +28,10 @@ public class PackReportBean {
 
     @Inject
     PackReportBean(
-            PackSettingsService packSettingsService, PackReportService packReportService, ConsolePageContext consolePageContext, Clock clock) {
+            PackSettingsService packSettingsService,
+            PackReportService packReportService,
+            ConsolePageContext consolePageContext,
+            Clock clock) {
         this.packSettingsService = packSettingsService;
         this.packReportService = packReportService;
         this.consolePageContext = consolePageContext;
@@ -56,7 +59,10 @@ public class PackReportBean {
 
     public @Nullable String order() {
         return switch (packReportService.order(
-                consolePageContext.parameter("id"), from, to, consolePageContext.text().language())) {
+                consolePageContext.parameter("id"),
+                from,
+                to,
+                consolePageContext.text().language())) {
             case PackReportService.Started started -> consolePageContext.go("jobs", "packs.report-started");
             case PackReportService.NotStarted not ->
                 consolePageContext.refuseAt(not.fault().field(), not.fault().in(consolePageContext.text()));

@@ -10,8 +10,8 @@ import com.jitrace.app.extension.PackSettingsService;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.web.console.form.PackInputs;
 import com.jitrace.app.web.console.form.SaveResultMessages;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.spi.BusinessStep;
 import com.jitrace.spi.ProductAttribute;
 import jakarta.enterprise.context.RequestScoped;
@@ -90,7 +90,8 @@ public class PacksPage {
     private LabelledValue listed(PackDescription pack, String kind, Stream<String> keys) {
         return new LabelledValue(
                 consolePageContext.say(kind),
-                keys.map(key -> pack.text(key).in(consolePageContext.text().language())).collect(Collectors.joining(" · ")));
+                keys.map(key -> pack.text(key).in(consolePageContext.text().language()))
+                        .collect(Collectors.joining(" · ")));
     }
 
     /** Of the pack that the address names. */

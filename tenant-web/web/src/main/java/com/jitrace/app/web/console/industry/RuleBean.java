@@ -6,8 +6,8 @@ import com.jitrace.app.extension.editing.RuleSetDraftService;
 import com.jitrace.app.extension.editing.RuleWording;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.web.console.form.SaveResultMessages;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.spi.Finding;
 import com.jitrace.spi.packfile.Condition;
 import com.jitrace.spi.packfile.Fact;
@@ -120,7 +120,8 @@ public class RuleBean {
     }
 
     private String group(Fact fact) {
-        return consolePageContext.say("own-rules.group." + fact.scope(), page.wording().point(fact.step()));
+        return consolePageContext.say(
+                "own-rules.group." + fact.scope(), page.wording().point(fact.step()));
     }
 
     private FactOption option(Fact fact) {

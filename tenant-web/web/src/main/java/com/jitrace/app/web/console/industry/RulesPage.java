@@ -96,7 +96,8 @@ public class RulesPage {
     public String state() {
         return overview().versions().stream()
                 .findFirst()
-                .map(newest -> consolePageContext.say("own-rules.newest." + newest.state(), String.valueOf(newest.number())))
+                .map(newest ->
+                        consolePageContext.say("own-rules.newest." + newest.state(), String.valueOf(newest.number())))
                 .orElseGet(() -> consolePageContext.say("own-rules.none-published"));
     }
 
@@ -104,8 +105,8 @@ public class RulesPage {
     public String dryRun() {
         return overview()
                 .dryRun()
-                .map(result ->
-                        consolePageContext.say(result.complete() ? "own-rules.tried" : "own-rules.tried-partly", result.steps()))
+                .map(result -> consolePageContext.say(
+                        result.complete() ? "own-rules.tried" : "own-rules.tried-partly", result.steps()))
                 .orElse("");
     }
 
@@ -168,10 +169,12 @@ public class RulesPage {
                         field.unit().map(Unit::symbol).orElse(""),
                         field.min().equals(Operand.NONE)
                                 ? ""
-                                : consolePageContext.say("own-rules.at-least", wording().limit(field.min())),
+                                : consolePageContext.say(
+                                        "own-rules.at-least", wording().limit(field.min())),
                         field.max().equals(Operand.NONE)
                                 ? ""
-                                : consolePageContext.say("own-rules.at-most", wording().limit(field.max())))
+                                : consolePageContext.say(
+                                        "own-rules.at-most", wording().limit(field.max())))
                 .filter(words -> !words.isEmpty())
                 .collect(Collectors.joining(" · "));
         return new FieldRow(
@@ -219,7 +222,8 @@ public class RulesPage {
     public @Nullable String draft(String action) {
         return switch (action) {
             case "try" ->
-                consolePageContext.go(PAGE, publication.startDryRun().isPresent() ? "own-rules.trying" : "own-rules.no-draft");
+                consolePageContext.go(
+                        PAGE, publication.startDryRun().isPresent() ? "own-rules.trying" : "own-rules.no-draft");
             case "publish" -> saveResultMessages.tell(PAGE, "own-rules.published", publication.publish());
             case "discard" -> {
                 drafts.discard();

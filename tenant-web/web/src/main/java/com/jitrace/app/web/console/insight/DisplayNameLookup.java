@@ -65,13 +65,15 @@ public class DisplayNameLookup {
         if (region.isEmpty()) {
             return consolePageContext.say("goods.no-place");
         }
-        String country =
-                Regions.countryName(region.substring(0, 2), consolePageContext.text().language());
+        String country = Regions.countryName(
+                region.substring(0, 2), consolePageContext.text().language());
         String name = place(region).replace(", " + country, "");
         return name.startsWith(country) && name.length() > country.length() ? name.substring(country.length()) : name;
     }
 
     public String place(String region) {
-        return region.isEmpty() ? "" : Regions.name(region, consolePageContext.text().language());
+        return region.isEmpty()
+                ? ""
+                : Regions.name(region, consolePageContext.text().language());
     }
 }

@@ -66,7 +66,9 @@ public class DisplayTexts {
         if (passed > RECENT.toMillis()) {
             return day(millis);
         }
-        return Duration.ofMillis(passed).toMinutes() < 1 ? consolePageContext.say("time.now") : consolePageContext.say("time.ago", span(passed));
+        return Duration.ofMillis(passed).toMinutes() < 1
+                ? consolePageContext.say("time.now")
+                : consolePageContext.say("time.ago", span(passed));
     }
 
     public String span(long millis) {
@@ -101,7 +103,9 @@ public class DisplayTexts {
                 given.acts().stream()
                         .map(act -> consolePageContext.say("may." + act))
                         .collect(Collectors.joining(consolePageContext.say("insight.comma"))),
-                given.products().contains("*") ? consolePageContext.say("partners.all-products") : String.join("; ", products),
+                given.products().contains("*")
+                        ? consolePageContext.say("partners.all-products")
+                        : String.join("; ", products),
                 given.regions().contains("*")
                         ? consolePageContext.say("partners.everywhere")
                         : consolePageContext.say(

@@ -6,8 +6,8 @@ import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -131,18 +131,19 @@ public class GoodsList {
     /** The countries with goods, and the region in the address. */
     public List<FilterOption> places() {
         if (countries == null) {
-            countries =
-                    sorted(Stream.concat(goodsListQueries.countries().stream(), Stream.of(pageAddress.text("place")))
-                            .filter(code -> !code.isEmpty())
-                            .distinct()
-                            .map(code -> new FilterOption(
-                                    code, Regions.name(code, consolePageContext.text().language()))));
+            countries = sorted(Stream.concat(
+                            goodsListQueries.countries().stream(), Stream.of(pageAddress.text("place")))
+                    .filter(code -> !code.isEmpty())
+                    .distinct()
+                    .map(code -> new FilterOption(
+                            code, Regions.name(code, consolePageContext.text().language()))));
         }
         return countries;
     }
 
     private List<FilterOption> sorted(Stream<FilterOption> options) {
-        return options.sorted(Comparator.comparing(FilterOption::label, Collator.getInstance(consolePageContext.locale())))
+        return options.sorted(
+                        Comparator.comparing(FilterOption::label, Collator.getInstance(consolePageContext.locale())))
                 .toList();
     }
 }

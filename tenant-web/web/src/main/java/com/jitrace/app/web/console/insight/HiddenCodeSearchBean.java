@@ -4,8 +4,8 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.HiddenCodeSearchService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -22,7 +22,11 @@ public class HiddenCodeSearchBean {
     private final ConsolePageContext consolePageContext;
 
     @Inject
-    HiddenCodeSearchBean(HiddenCodeSearchService searches, CurrentUser user, PageAddress pageAddress, ConsolePageContext consolePageContext) {
+    HiddenCodeSearchBean(
+            HiddenCodeSearchService searches,
+            CurrentUser user,
+            PageAddress pageAddress,
+            ConsolePageContext consolePageContext) {
         this.searches = searches;
         this.user = user;
         this.pageAddress = pageAddress;

@@ -2,8 +2,8 @@ package com.jitrace.app.web.console.insight;
 
 import com.jitrace.app.insight.monthly.MonthlyReport;
 import com.jitrace.app.insight.monthly.MonthlyReportService;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -21,7 +21,8 @@ public class MonthlyPage {
     private final PageAddress pageAddress;
 
     @Inject
-    MonthlyPage(MonthlyReportService monthlyReportService, ConsolePageContext consolePageContext, PageAddress pageAddress) {
+    MonthlyPage(
+            MonthlyReportService monthlyReportService, ConsolePageContext consolePageContext, PageAddress pageAddress) {
         this.pageAddress = pageAddress;
         this.monthlyReportService = monthlyReportService;
         this.consolePageContext = consolePageContext;

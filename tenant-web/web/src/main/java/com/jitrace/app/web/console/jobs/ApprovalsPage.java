@@ -23,7 +23,11 @@ public class ApprovalsPage {
     private final ApprovalWording approvalWording;
 
     @Inject
-    ApprovalsPage(ApprovalService approvalService, CurrentUser user, ConsolePageContext consolePageContext, ApprovalWording approvalWording) {
+    ApprovalsPage(
+            ApprovalService approvalService,
+            CurrentUser user,
+            ConsolePageContext consolePageContext,
+            ApprovalWording approvalWording) {
         this.approvalWording = approvalWording;
         this.approvalService = approvalService;
         this.user = user;
@@ -78,12 +82,14 @@ public class ApprovalsPage {
         if (decision instanceof ApprovalService.Decided) {
             return consolePageContext.go("tasks", approve ? "approvals.is-approved" : "approvals.is-declined");
         } else if (decision instanceof ApprovalService.Hindered hindered) {
-            return consolePageContext.refuse(consolePageContext.say(hindered.code(), hindered.arguments().toArray()));
+            return consolePageContext.refuse(
+                    consolePageContext.say(hindered.code(), hindered.arguments().toArray()));
         } else if (decision instanceof ApprovalService.AlreadyDecided already) {
-            return consolePageContext.refuse(consolePageContext.say("approvals.already", already.request().decidedByName()));
+            return consolePageContext.refuse(consolePageContext.say(
+                    "approvals.already", already.request().decidedByName()));
         }
-        return consolePageContext.refuse(
-                consolePageContext.say(decision instanceof ApprovalService.OwnRequest ? "approvals.own" : "approvals.unknown"));
+        return consolePageContext.refuse(consolePageContext.say(
+                decision instanceof ApprovalService.OwnRequest ? "approvals.own" : "approvals.unknown"));
     }
 
     private Row row(ApprovalRequest request) {
@@ -97,7 +103,10 @@ public class ApprovalsPage {
                 consolePageContext.say("approval.state." + state),
                 request.isWaiting()
                         ? ""
-                        : consolePageContext.say("approvals.decided-by", request.decidedByName(), consolePageContext.minute(request.decidedAt())),
+                        : consolePageContext.say(
+                                "approvals.decided-by",
+                                request.decidedByName(),
+                                consolePageContext.minute(request.decidedAt())),
                 request.isAskedBy(user.required()),
                 approvalService.isFor(request, user.required()));
     }

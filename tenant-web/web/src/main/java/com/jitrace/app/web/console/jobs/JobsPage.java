@@ -82,7 +82,8 @@ public class JobsPage {
         } else if (outcome instanceof JobService.Over) {
             return consolePageContext.refuse(consolePageContext.say("jobs.too-late"));
         }
-        return consolePageContext.refuse(consolePageContext.say(outcome instanceof JobService.NotYours ? "jobs.not-yours" : "jobs.unknown"));
+        return consolePageContext.refuse(
+                consolePageContext.say(outcome instanceof JobService.NotYours ? "jobs.not-yours" : "jobs.unknown"));
     }
 
     private Row row(Job job) {

@@ -6,8 +6,8 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalHandler;
 import com.jitrace.app.organisation.approval.SoleApprovalService;
 import com.jitrace.app.web.console.layout.ApprovalWording;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.RequestScoped;
@@ -59,8 +59,8 @@ public class SoleApprovalBean implements TodoSource {
     }
 
     public @Nullable String approve() {
-        Optional<ApprovalHandler.Hindered> hindered =
-                soleApprovalService.approve(pageAddress.text("own-request"), consolePageContext.parameter("own-password"));
+        Optional<ApprovalHandler.Hindered> hindered = soleApprovalService.approve(
+                pageAddress.text("own-request"), consolePageContext.parameter("own-password"));
         return hindered.isPresent()
                 ? consolePageContext.refuse(consolePageContext.say(
                         hindered.get().code(), hindered.get().arguments().toArray()))

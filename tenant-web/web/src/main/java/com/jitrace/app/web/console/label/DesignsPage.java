@@ -2,8 +2,8 @@ package com.jitrace.app.web.console.label;
 
 import com.jitrace.app.goods.label.LabelDesign;
 import com.jitrace.app.goods.label.LabelDesignService;
-import com.jitrace.app.goods.label.LabelProofService;
 import com.jitrace.app.goods.label.LabelPaper;
+import com.jitrace.app.goods.label.LabelProofService;
 import com.jitrace.app.goods.label.Symbology;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.form.SaveResultMessages;
@@ -55,7 +55,8 @@ public class DesignsPage {
     @PostConstruct
     void load() {
         all = labelDesignService.all();
-        LabelDesign design = labelDesignService.find(consolePageContext.parameter("id")).orElse(LabelDesign.STANDARD);
+        LabelDesign design =
+                labelDesignService.find(consolePageContext.parameter("id")).orElse(LabelDesign.STANDARD);
         name = design.name();
         stock = design.stock().name();
         width = String.valueOf(design.width());
@@ -87,7 +88,8 @@ public class DesignsPage {
     /** Of the form as it is filled in now. */
     public LabelPreview preview() {
         return previews.computeIfAbsent(
-                typed(), design -> LabelPreview.of(design, labelProofService.ofSample(design), consolePageContext.text()));
+                typed(),
+                design -> LabelPreview.of(design, labelProofService.ofSample(design), consolePageContext.text()));
     }
 
     public @Nullable String save() {
@@ -100,7 +102,9 @@ public class DesignsPage {
     public String delete() {
         return consolePageContext.go(
                 "designs",
-                labelDesignService.delete(consolePageContext.parameter("id")) ? "labels.deleted" : "labels.design-unknown");
+                labelDesignService.delete(consolePageContext.parameter("id"))
+                        ? "labels.deleted"
+                        : "labels.design-unknown");
     }
 
     private LabelDesign typed() {

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.label;
 
 import com.jitrace.app.goods.label.LabelDesign;
-import com.jitrace.app.goods.label.LabelPrintCheck;
 import com.jitrace.app.goods.label.LabelPaper;
+import com.jitrace.app.goods.label.LabelPrintCheck;
 import com.jitrace.app.text.Texts;
 import java.util.List;
 import java.util.stream.Collectors;

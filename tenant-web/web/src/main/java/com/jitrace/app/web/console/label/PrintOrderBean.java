@@ -72,7 +72,9 @@ public class PrintOrderBean {
                 typed -> labelDesignService
                         .find(design)
                         .map(chosen -> LabelPreview.of(
-                                chosen, labelProofService.ofBatch(chosen, consolePageContext.parameter("batch"), lot), consolePageContext.text()))
+                                chosen,
+                                labelProofService.ofBatch(chosen, consolePageContext.parameter("batch"), lot),
+                                consolePageContext.text()))
                         .orElseGet(() -> LabelPreview.missing(consolePageContext.say("labels.design-unknown"))));
     }
 

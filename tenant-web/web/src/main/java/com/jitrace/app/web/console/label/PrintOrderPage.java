@@ -7,8 +7,8 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.web.console.form.ItemNumberConversion;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -32,7 +32,10 @@ public class PrintOrderPage {
 
     @Inject
     PrintOrderPage(
-            PrintOrderViewService printOrderViewService, CurrentUser user, PageAddress pageAddress, ConsolePageContext consolePageContext) {
+            PrintOrderViewService printOrderViewService,
+            CurrentUser user,
+            PageAddress pageAddress,
+            ConsolePageContext consolePageContext) {
         this.printOrderViewService = printOrderViewService;
         this.user = user;
         this.pageAddress = pageAddress;

@@ -24,7 +24,9 @@ public class PrintReleaseBean {
 
     @Inject
     PrintReleaseBean(
-            PrintReleaseService printReleaseService, MovementResultMessages movementResultMessages, ConsolePageContext consolePageContext) {
+            PrintReleaseService printReleaseService,
+            MovementResultMessages movementResultMessages,
+            ConsolePageContext consolePageContext) {
         this.printReleaseService = printReleaseService;
         this.movementResultMessages = movementResultMessages;
         this.consolePageContext = consolePageContext;

@@ -110,7 +110,8 @@ public class PrintStepsBean {
         }
         return messages.value(printReportService.accept(
                         order.id(),
-                        FormNumberParser.of(consolePageContext.parameter("seen-report")).orElse(0)))
+                        FormNumberParser.of(consolePageContext.parameter("seen-report"))
+                                .orElse(0)))
                 .map(waiting -> consolePageContext.go(
                         "printing?id=" + order.id(),
                         waiting.items() == 0 ? "print.next.CLOSED" : "cancel.sent",

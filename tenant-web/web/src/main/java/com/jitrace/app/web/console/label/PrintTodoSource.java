@@ -27,7 +27,8 @@ class PrintTodoSource implements TodoSource {
         return who.has(Role.BRAND_ADMIN)
                 ? printOrderViewService.toAccept().stream()
                         .map(order -> new Todo(
-                                consolePageContext.say("print.to-accept", order.ref()), "/console/printing.xhtml?id=" + order.id()))
+                                consolePageContext.say("print.to-accept", order.ref()),
+                                "/console/printing.xhtml?id=" + order.id()))
                         .toList()
                 : List.of();
     }

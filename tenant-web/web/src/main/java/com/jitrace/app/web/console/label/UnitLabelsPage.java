@@ -3,8 +3,8 @@ package com.jitrace.app.web.console.label;
 import com.jitrace.app.goods.label.logistic.LogisticFormat;
 import com.jitrace.app.goods.label.logistic.LogisticLabelService;
 import com.jitrace.app.goods.label.logistic.LogisticUnit;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -26,7 +26,8 @@ public class UnitLabelsPage {
     private final ConsolePageContext consolePageContext;
 
     @Inject
-    UnitLabelsPage(LogisticLabelService logisticLabelService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
+    UnitLabelsPage(
+            LogisticLabelService logisticLabelService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.logisticLabelService = logisticLabelService;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;

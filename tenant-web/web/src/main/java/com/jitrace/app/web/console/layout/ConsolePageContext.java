@@ -13,7 +13,7 @@ import com.jitrace.app.web.security.address.ClientAddress;
 import com.jitrace.app.web.security.signin.ChosenTheme;
 import com.jitrace.app.web.security.signin.PasskeySignIn;
 import com.jitrace.app.web.security.signin.SignInFlow;
-import com.jitrace.chain.gateway.Standstill;
+import com.jitrace.chain.gateway.ChainStandstill;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.application.FacesMessage;
 import jakarta.faces.component.UIComponent;
@@ -115,11 +115,11 @@ public class ConsolePageContext {
     }
 
     /** Why the network certifies no blocks, in this page's language. */
-    public String sentence(Standstill why) {
-        if (why instanceof Standstill.TooFewHeard few) {
+    public String sentence(ChainStandstill why) {
+        if (why instanceof ChainStandstill.TooFewHeard few) {
             return say("standstill.heard", few.heard(), few.validators(), few.quorum());
         }
-        if (why instanceof Standstill.Halted haltReason) {
+        if (why instanceof ChainStandstill.Halted haltReason) {
             return say(haltReason.alone() ? "standstill.doubt-alone" : "standstill.doubt");
         }
         return say("standstill.orders");

@@ -102,7 +102,8 @@ public class Navigation {
                 .map(Menu.Section::pages)
                 .filter(pages -> pages.size() > 1 && pages.contains(pageAddress.page()))
                 .flatMap(List::stream)
-                .map(page -> new MenuLink(page, consolePageContext.say("nav." + page), "", page, page.equals(pageAddress.page())))
+                .map(page -> new MenuLink(
+                        page, consolePageContext.say("nav." + page), "", page, page.equals(pageAddress.page())))
                 .toList();
     }
 

@@ -39,8 +39,9 @@ class OpenTodoList {
         List<Todo> all = new ArrayList<>();
         approvalService
                 .waitingFor(who)
-                .forEach(request -> all.add(
-                        new Todo(consolePageContext.say("home.decide", approvalWording.asked(request)), "/console/tasks.xhtml")));
+                .forEach(request -> all.add(new Todo(
+                        consolePageContext.say("home.decide", approvalWording.asked(request)),
+                        "/console/tasks.xhtml")));
         boolean readsReports = who.has(Role.BRAND_USER) || who.has(Role.BRAND_ADMIN) || who.has(Role.OPERATOR);
         long unread = readsReports ? reportHandlingService.waiting() : 0;
         if (unread > 0) {

@@ -5,8 +5,8 @@ import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.web.console.form.ItemNumberConversion;
 import com.jitrace.app.web.console.form.RangeForm;
 import com.jitrace.app.web.console.insight.FilterOption;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -25,7 +25,11 @@ public class TagsPage {
     private final PageAddress pageAddress;
 
     @Inject
-    TagsPage(NfcTagService nfcTagService, ProductListQueries productListQueries, ConsolePageContext consolePageContext, PageAddress pageAddress) {
+    TagsPage(
+            NfcTagService nfcTagService,
+            ProductListQueries productListQueries,
+            ConsolePageContext consolePageContext,
+            PageAddress pageAddress) {
         this.nfcTagService = nfcTagService;
         this.productListQueries = productListQueries;
         this.consolePageContext = consolePageContext;
@@ -52,7 +56,8 @@ public class TagsPage {
     public @Nullable String ask() {
         return switch (nfcTagService.ask(range.selection())) {
             case NfcTagService.Asked asked -> consolePageContext.go("tags", "tags.asked");
-            case NfcTagService.NotAsked not -> consolePageContext.refuse(not.refusal().sentence(consolePageContext.text()));
+            case NfcTagService.NotAsked not ->
+                consolePageContext.refuse(not.refusal().sentence(consolePageContext.text()));
         };
     }
 

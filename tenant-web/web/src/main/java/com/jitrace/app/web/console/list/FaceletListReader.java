@@ -74,10 +74,16 @@ class FaceletListReader {
                         !column.hasAttr("rendered") || Boolean.TRUE.equals(evaluated.apply(column.attr("rendered"))))
                 .map(column -> new ColumnValue(
                         column.attr("name"),
-                        consolePageContext.say(evaluated.apply(column.attr("title")).toString()),
+                        consolePageContext.say(
+                                evaluated.apply(column.attr("title")).toString()),
                         ColumnValue.Type.named(column.attr("type")),
                         factory.createValueExpression(context, column.attr("value"), Object.class)))
                 .toList();
-        return new ListReader(context, evaluated.apply(list.attr("rows")), columns, consolePageContext.locale(), consolePageContext.zone());
+        return new ListReader(
+                context,
+                evaluated.apply(list.attr("rows")),
+                columns,
+                consolePageContext.locale(),
+                consolePageContext.zone());
     }
 }

@@ -153,7 +153,8 @@ public class AssemblePage {
                 ? List.of()
                 : built.refusals().stream()
                         .map(refusal -> new Fault(
-                                consolePageContext.items(assemblyService.name(refusal.subject())), refusal.sentence(consolePageContext.text())))
+                                consolePageContext.items(assemblyService.name(refusal.subject())),
+                                refusal.sentence(consolePageContext.text())))
                         .toList();
     }
 

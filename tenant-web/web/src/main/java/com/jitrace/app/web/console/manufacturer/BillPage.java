@@ -32,7 +32,10 @@ public class BillPage {
     private @Nullable Optional<BillOfMaterialView> bill;
 
     @Inject
-    BillPage(BillOfMaterialService billOfMaterialService, DisplayNameLookup displayNameLookup, ConsolePageContext consolePageContext) {
+    BillPage(
+            BillOfMaterialService billOfMaterialService,
+            DisplayNameLookup displayNameLookup,
+            ConsolePageContext consolePageContext) {
         this.billOfMaterialService = billOfMaterialService;
         this.displayNameLookup = displayNameLookup;
         this.consolePageContext = consolePageContext;

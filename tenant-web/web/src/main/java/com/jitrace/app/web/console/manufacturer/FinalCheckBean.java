@@ -23,7 +23,10 @@ public class FinalCheckBean {
     private String words = "";
 
     @Inject
-    FinalCheckBean(FinalCheckService finalCheckService, MovementResultMessages movementResultMessages, ConsolePageContext consolePageContext) {
+    FinalCheckBean(
+            FinalCheckService finalCheckService,
+            MovementResultMessages movementResultMessages,
+            ConsolePageContext consolePageContext) {
         this.finalCheckService = finalCheckService;
         this.movementResultMessages = movementResultMessages;
         this.consolePageContext = consolePageContext;

@@ -10,7 +10,7 @@ import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
 import com.jitrace.app.web.console.insight.DisplayNameLookup;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
-import com.jitrace.chain.entry.Stock;
+import com.jitrace.chain.entry.CountedPartsStatement;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -85,7 +85,7 @@ public class MaterialsPage {
     }
 
     public @Nullable String bookIn() {
-        return book(Stock.Flow.IN);
+        return book(CountedPartsStatement.Flow.IN);
     }
 
     /** The chain would refuse too much only after the page has said that it is being recorded. */
@@ -94,10 +94,12 @@ public class MaterialsPage {
                 .anyMatch(one -> one.productId().equals(product)
                         && one.label().equalsIgnoreCase(LotRepository.tidy(lot))
                         && one.unit().read(amount).orElse(0L) <= one.quantity());
-        return enough ? book(Stock.Flow.OUT) : consolePageContext.refuseAt("amount", consolePageContext.say("assembly.stock"));
+        return enough
+                ? book(CountedPartsStatement.Flow.OUT)
+                : consolePageContext.refuseAt("amount", consolePageContext.say("assembly.stock"));
     }
 
-    private @Nullable String book(Stock.Flow way) {
+    private @Nullable String book(CountedPartsStatement.Flow way) {
         return movementResultMessages.tell(
                 "materials",
                 "stock",
@@ -112,7 +114,8 @@ public class MaterialsPage {
         List<FieldFault> faults = materialService.setUnit(product, unit);
         return faults.isEmpty()
                 ? consolePageContext.go("materials", "material.unit-saved")
-                : consolePageContext.refuseAt(faults.getFirst().field(), faults.getFirst().in(consolePageContext.text()));
+                : consolePageContext.refuseAt(
+                        faults.getFirst().field(), faults.getFirst().in(consolePageContext.text()));
     }
 
     public String getProduct() {

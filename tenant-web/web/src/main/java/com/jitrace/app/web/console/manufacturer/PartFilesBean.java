@@ -35,7 +35,10 @@ public class PartFilesBean {
     private @Nullable List<Row> rows;
 
     @Inject
-    PartFilesBean(SpecificationService specificationService, PartFileService partFileService, ConsolePageContext consolePageContext) {
+    PartFilesBean(
+            SpecificationService specificationService,
+            PartFileService partFileService,
+            ConsolePageContext consolePageContext) {
         this.specificationService = specificationService;
         this.partFileService = partFileService;
         this.consolePageContext = consolePageContext;
@@ -100,7 +103,8 @@ public class PartFilesBean {
         if (chosen == null || chosen.getSize() == 0) {
             return consolePageContext.refuse(consolePageContext.say("product.no-file"));
         } else if (title.isBlank() || title.length() > SpecificationDocument.TITLE_CHARACTERS_MAX) {
-            return consolePageContext.refuse(consolePageContext.say("part.file-title-bad", SpecificationDocument.TITLE_CHARACTERS_MAX));
+            return consolePageContext.refuse(
+                    consolePageContext.say("part.file-title-bad", SpecificationDocument.TITLE_CHARACTERS_MAX));
         } else if (attachments().size() >= Specification.ATTACHMENTS_MAX) {
             return consolePageContext.refuse(consolePageContext.say("part.files-many", Specification.ATTACHMENTS_MAX));
         }

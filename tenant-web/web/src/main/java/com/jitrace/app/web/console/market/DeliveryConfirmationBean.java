@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.market;
 
 import com.jitrace.app.goods.arrival.DeliveryConfirmationService;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -18,7 +18,9 @@ public class DeliveryConfirmationBean {
 
     @Inject
     DeliveryConfirmationBean(
-            DeliveryConfirmationService deliveryConfirmationService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
+            DeliveryConfirmationService deliveryConfirmationService,
+            PageAddress pageAddress,
+            ConsolePageContext consolePageContext) {
         this.deliveryConfirmationService = deliveryConfirmationService;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
@@ -43,6 +45,8 @@ public class DeliveryConfirmationBean {
     }
 
     private @Nullable String after(boolean saved) {
-        return saved ? consolePageContext.go(pageAddress.again(), "arrival.saved") : consolePageContext.refuse(consolePageContext.say("tiers.unknown"));
+        return saved
+                ? consolePageContext.go(pageAddress.again(), "arrival.saved")
+                : consolePageContext.refuse(consolePageContext.say("tiers.unknown"));
     }
 }

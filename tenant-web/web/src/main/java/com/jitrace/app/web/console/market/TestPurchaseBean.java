@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.market;
 
-import com.jitrace.app.channel.inspection.SellerInspectionService;
 import com.jitrace.app.channel.inspection.SellerInspection;
+import com.jitrace.app.channel.inspection.SellerInspectionService;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.web.console.form.PlaceForm;
@@ -49,7 +49,8 @@ public class TestPurchaseBean {
                 where.map(PlaceInput::city).orElse(""),
                 GoodsSelection.Codes.of(codes).typed(),
                 words))) {
-            case SellerInspectionService.Opened opened -> consolePageContext.go("case?id=" + opened.alert(), "visit.opened");
+            case SellerInspectionService.Opened opened ->
+                consolePageContext.go("case?id=" + opened.alert(), "visit.opened");
             case SellerInspectionService.NotOpened not -> consolePageContext.refuse(consolePageContext.say(not.key()));
         };
     }

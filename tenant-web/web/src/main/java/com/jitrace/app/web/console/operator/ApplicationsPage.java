@@ -34,7 +34,8 @@ public class ApplicationsPage {
 
     @Inject
     @SuppressWarnings("NullAway.Init")
-    ApplicationsPage(ApplicationDecisionService applicationDecisionService, Clock clock, ConsolePageContext consolePageContext) {
+    ApplicationsPage(
+            ApplicationDecisionService applicationDecisionService, Clock clock, ConsolePageContext consolePageContext) {
         this.applicationDecisionService = applicationDecisionService;
         this.clock = clock;
         this.consolePageContext = consolePageContext;
@@ -115,7 +116,8 @@ public class ApplicationsPage {
     public @Nullable String propose() {
         long granted = codes == null ? asked() : codes;
         if (granted < 1 || granted > BrandRequest.CODES_MAX || days < 1 || days > DAYS_MAX) {
-            return consolePageContext.refuse(consolePageContext.say("organisations.grant-bad", BrandRequest.CODES_MAX, DAYS_MAX));
+            return consolePageContext.refuse(
+                    consolePageContext.say("organisations.grant-bad", BrandRequest.CODES_MAX, DAYS_MAX));
         }
         ProposalService.Outcome outcome = applicationDecisionService.propose(
                 chosen,

@@ -27,7 +27,11 @@ public class LicenceBean {
     private int days = 365;
 
     @Inject
-    LicenceBean(OrganisationsPage organisations, AdmissionService admissionService, Clock clock, ConsolePageContext consolePageContext) {
+    LicenceBean(
+            OrganisationsPage organisations,
+            AdmissionService admissionService,
+            Clock clock,
+            ConsolePageContext consolePageContext) {
         this.organisations = organisations;
         this.admissionService = admissionService;
         this.clock = clock;

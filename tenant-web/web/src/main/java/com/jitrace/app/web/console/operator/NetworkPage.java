@@ -83,7 +83,8 @@ public class NetworkPage {
                 fact(
                         "finality",
                         now.finality()
-                                .map(f -> consolePageContext.say("network.median", span(Optional.of(f.medianMillis())), f.blocks()))
+                                .map(f -> consolePageContext.say(
+                                        "network.median", span(Optional.of(f.medianMillis())), f.blocks()))
                                 .orElse(NOTHING)),
                 fact("checkpoint", span(now.checkpointAgeMillis())),
                 fact(
@@ -96,8 +97,8 @@ public class NetworkPage {
                 fact(
                         "disk",
                         now.disk()
-                                .map(d ->
-                                        consolePageContext.say("network.free", mebibytes(d.freeBytes()), mebibytes(d.totalBytes())))
+                                .map(d -> consolePageContext.say(
+                                        "network.free", mebibytes(d.freeBytes()), mebibytes(d.totalBytes())))
                                 .orElse(NOTHING)));
     }
 
@@ -122,7 +123,8 @@ public class NetworkPage {
                         v.name(),
                         v.keyHash(),
                         v.heard(),
-                        consolePageContext.say(v.self() ? "network.this" : v.heard() ? "network.heard" : "network.silent"),
+                        consolePageContext.say(
+                                v.self() ? "network.this" : v.heard() ? "network.heard" : "network.silent"),
                         span(v.heardMillis()),
                         v.height().map(String::valueOf).orElse(NOTHING)))
                 .toList();

@@ -37,8 +37,8 @@ class OperatingFaultTodoSource implements TodoSource {
         }
         List<Todo> all = new ArrayList<>();
         backups.fault()
-                .ifPresent(why ->
-                        all.add(new Todo(consolePageContext.say("operating.backup-failed", why), "/console/network.xhtml", true)));
+                .ifPresent(why -> all.add(new Todo(
+                        consolePageContext.say("operating.backup-failed", why), "/console/network.xhtml", true)));
         MailWorker.Backlog backlog = mailWorker.backlog();
         if (!backlog.fault().isEmpty() && backlog.oldest().compareTo(MAIL_LATE_AFTER) > 0) {
             all.add(new Todo(

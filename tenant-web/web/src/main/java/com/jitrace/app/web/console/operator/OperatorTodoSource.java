@@ -50,7 +50,8 @@ public class OperatorTodoSource implements TodoSource {
     private Stream<Todo> toSign() {
         return unsignedProposalService.all().stream()
                 .map(one -> new Todo(
-                        consolePageContext.say("waiting.sign." + one.kind().name(), one.about()), "/console/proposals.xhtml"));
+                        consolePageContext.say("waiting.sign." + one.kind().name(), one.about()),
+                        "/console/proposals.xhtml"));
     }
 
     private Stream<Todo> toJudge() {
@@ -66,12 +67,14 @@ public class OperatorTodoSource implements TodoSource {
         return partnerInvitationService.open().stream()
                 .filter(one -> one.state() == PartnerRequest.State.OPEN)
                 .map(one -> new Todo(
-                        consolePageContext.say("waiting.partner", one.brand(), one.partner()), "/console/organisations.xhtml"));
+                        consolePageContext.say("waiting.partner", one.brand(), one.partner()),
+                        "/console/organisations.xhtml"));
     }
 
     private Stream<Todo> askedFor() {
         return partnerInvitationService.requests().stream()
                 .filter(one -> one.state() != PartnerRequest.State.ADMITTED)
-                .map(one -> new Todo(consolePageContext.say("waiting.own-partner", one.partner()), "/console/partners.xhtml"));
+                .map(one -> new Todo(
+                        consolePageContext.say("waiting.own-partner", one.partner()), "/console/partners.xhtml"));
     }
 }

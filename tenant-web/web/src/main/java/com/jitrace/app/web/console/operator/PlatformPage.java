@@ -5,7 +5,7 @@ import com.jitrace.app.extension.PackRunner;
 import com.jitrace.app.extension.PluginReport;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.Head;
+import com.jitrace.chain.gateway.ChainHead;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -22,7 +22,12 @@ public class PlatformPage {
     private final ConsolePageContext consolePageContext;
 
     @Inject
-    PlatformPage(ChainGateway chain, InstalledPackRegistry installedPackRegistry, PackRunner runner, PluginReport report, ConsolePageContext consolePageContext) {
+    PlatformPage(
+            ChainGateway chain,
+            InstalledPackRegistry installedPackRegistry,
+            PackRunner runner,
+            PluginReport report,
+            ConsolePageContext consolePageContext) {
         this.runner = runner;
         this.chain = chain;
         this.installedPackRegistry = installedPackRegistry;
@@ -36,7 +41,7 @@ public class PlatformPage {
     public record Pack(String id, String name, String version) {}
 
     public List<Fact> chain() {
-        Head head = chain.head();
+        ChainHead head = chain.head();
         return List.of(
                 fact("origin", chain.genesis().origin()),
                 fact("height", String.valueOf(head.height())),
@@ -51,7 +56,8 @@ public class PlatformPage {
 
     public List<Pack> packs() {
         return installedPackRegistry.all().stream()
-                .map(pack -> new Pack(pack.id(), pack.texts(consolePageContext.locale()).name(), pack.version()))
+                .map(pack -> new Pack(
+                        pack.id(), pack.texts(consolePageContext.locale()).name(), pack.version()))
                 .toList();
     }
 

@@ -29,7 +29,9 @@ public class ProposalsPage {
 
     @Inject
     ProposalsPage(
-            ProposalService proposalService, BrandAdminInvitationService brandAdminInvitationService, ConsolePageContext consolePageContext) {
+            ProposalService proposalService,
+            BrandAdminInvitationService brandAdminInvitationService,
+            ConsolePageContext consolePageContext) {
         this.proposalService = proposalService;
         this.brandAdminInvitationService = brandAdminInvitationService;
         this.consolePageContext = consolePageContext;
@@ -71,7 +73,8 @@ public class ProposalsPage {
         return new Row(
                 view.id(),
                 view.kind().name(),
-                consolePageContext.say(ValidatorChangeService.removes(view) ? "proposals.removal" : "proposals.kind." + view.kind()),
+                consolePageContext.say(
+                        ValidatorChangeService.removes(view) ? "proposals.removal" : "proposals.kind." + view.kind()),
                 view.about(),
                 view.state().name(),
                 consolePageContext.say(
@@ -106,7 +109,9 @@ public class ProposalsPage {
     public @Nullable String inviteAgain(String id) {
         Optional<String> token = brandAdminInvitationService.inviteAgain(id);
         link = token.map(this::address).orElse("");
-        return token.isPresent() ? null : consolePageContext.refuse(consolePageContext.say("proposals.nobody-to-invite"));
+        return token.isPresent()
+                ? null
+                : consolePageContext.refuse(consolePageContext.say("proposals.nobody-to-invite"));
     }
 
     private @Nullable String told(ProposalService.Outcome outcome) {
@@ -115,7 +120,8 @@ public class ProposalsPage {
             link = stands.invitation().map(this::address).orElse("");
             String state = "proposals.now." + stands.proposal().state().name();
             return link.isEmpty()
-                    ? consolePageContext.go("proposals", state, stands.proposal().about())
+                    ? consolePageContext.go(
+                            "proposals", state, stands.proposal().about())
                     : null;
         }
         return consolePageContext.refuse(consolePageContext.say(((ProposalService.NotTaken) outcome).code()));

@@ -52,6 +52,9 @@ public class ShunnedLeaderNotes implements TodoSource {
     }
 
     private String sentence(NetworkState.Shunned leader) {
-        return consolePageContext.say("network.shunned." + leader.fault().code(), leader.validator(), consolePageContext.minute(leader.time()));
+        return consolePageContext.say(
+                "network.shunned." + leader.fault().code(),
+                leader.validator(),
+                consolePageContext.minute(leader.time()));
     }
 }

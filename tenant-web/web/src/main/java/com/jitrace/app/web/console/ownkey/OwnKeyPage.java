@@ -73,13 +73,15 @@ public class OwnKeyPage {
     }
 
     private OwnKeyService.OfferedKey offered() {
-        return new OwnKeyService.OfferedKey(consolePageContext.parameter("publicKey"), consolePageContext.parameter("proof"));
+        return new OwnKeyService.OfferedKey(
+                consolePageContext.parameter("publicKey"), consolePageContext.parameter("proof"));
     }
 
     private @Nullable String tell(String done, OwnKeyService.Outcome outcome) {
         return switch (outcome) {
             case OwnKeyService.Accepted accepted -> consolePageContext.go("ownkey", done);
-            case OwnKeyService.NotChanged not -> consolePageContext.refuse(not.fault().in(consolePageContext.text()));
+            case OwnKeyService.NotChanged not ->
+                consolePageContext.refuse(not.fault().in(consolePageContext.text()));
         };
     }
 }

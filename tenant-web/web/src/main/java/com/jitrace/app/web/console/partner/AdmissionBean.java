@@ -100,8 +100,10 @@ public class AdmissionBean {
                         name.strip(), login.strip(), PartnerInvitationService.Trade.of(roles))
                 : partnerInvitationService.inviteKnown(reference.strip())) {
             case PartnerInvitationService.Invited invited -> show(invited.token());
-            case PartnerInvitationService.Asked asked -> consolePageContext.go("partners", "partners.asked", asked.name());
-            case PartnerInvitationService.NotInvited not -> consolePageContext.refuse(consolePageContext.say(not.code()));
+            case PartnerInvitationService.Asked asked ->
+                consolePageContext.go("partners", "partners.asked", asked.name());
+            case PartnerInvitationService.NotInvited not ->
+                consolePageContext.refuse(consolePageContext.say(not.code()));
         };
     }
 

@@ -4,8 +4,8 @@ import com.jitrace.app.governance.tier.PartnershipOfferService;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.partner.PartnershipState;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import com.jitrace.app.web.security.PageAccess;
@@ -74,7 +74,9 @@ public class BrandsPage implements TodoSource {
     }
 
     private @Nullable String tell(boolean done, String key) {
-        return done ? consolePageContext.go("brands", key) : consolePageContext.refuse(consolePageContext.say("partnership.over"));
+        return done
+                ? consolePageContext.go("brands", key)
+                : consolePageContext.refuse(consolePageContext.say("partnership.over"));
     }
 
     @Override

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.governance.tier.CodeSharingService;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -18,7 +18,8 @@ public class CodeAccessBean {
     private final ConsolePageContext consolePageContext;
 
     @Inject
-    CodeAccessBean(CodeSharingService codeSharingService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
+    CodeAccessBean(
+            CodeSharingService codeSharingService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.codeSharingService = codeSharingService;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
@@ -33,6 +34,8 @@ public class CodeAccessBean {
     }
 
     private @Nullable String tell(boolean known, String done) {
-        return known ? consolePageContext.go(pageAddress.again(), done) : consolePageContext.refuse(consolePageContext.say("tiers.unknown"));
+        return known
+                ? consolePageContext.go(pageAddress.again(), done)
+                : consolePageContext.refuse(consolePageContext.say("tiers.unknown"));
     }
 }

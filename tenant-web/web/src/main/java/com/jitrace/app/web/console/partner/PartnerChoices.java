@@ -45,7 +45,11 @@ public class PartnerChoices {
     private @Nullable PartnerDirectory directory;
 
     @Inject
-    PartnerChoices(PartnerLookup partnerLookup, ProductList catalogue, CurrentUser user, ConsolePageContext consolePageContext) {
+    PartnerChoices(
+            PartnerLookup partnerLookup,
+            ProductList catalogue,
+            CurrentUser user,
+            ConsolePageContext consolePageContext) {
         this.partnerLookup = partnerLookup;
         this.catalogue = catalogue;
         this.user = user;
@@ -109,8 +113,9 @@ public class PartnerChoices {
 
     public List<Choice> countryChoices() {
         return Arrays.stream(Locale.getISOCountries())
-                .map(code ->
-                        new Choice(code, Regions.countryName(code, consolePageContext.text().language())))
+                .map(code -> new Choice(
+                        code,
+                        Regions.countryName(code, consolePageContext.text().language())))
                 .sorted(java.util.Comparator.comparing(
                         Choice::name, java.text.Collator.getInstance(consolePageContext.locale())::compare))
                 .toList();

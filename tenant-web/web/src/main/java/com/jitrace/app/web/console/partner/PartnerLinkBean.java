@@ -27,7 +27,8 @@ public class PartnerLinkBean {
                 link = consolePageContext.site() + "/console/join.xhtml?token=" + linked.token();
                 yield null;
             }
-            case PartnerLinkService.NotLinked not -> consolePageContext.refuse(not.fault().in(consolePageContext.text()));
+            case PartnerLinkService.NotLinked not ->
+                consolePageContext.refuse(not.fault().in(consolePageContext.text()));
             case PartnerLinkService.NoLink none -> consolePageContext.refuse(consolePageContext.say("tiers.no-link"));
         };
     }

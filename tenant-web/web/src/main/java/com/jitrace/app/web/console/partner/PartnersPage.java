@@ -5,7 +5,7 @@ import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.governance.territory.TypedTerritory;
 import com.jitrace.app.governance.tier.AuthorisationPreset;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -65,7 +65,8 @@ public class PartnersPage {
     public @Nullable String authorise() {
         TypedTerritory where = TypedTerritory.read("regions", String.join(";", countries) + ";" + regions);
         if (!where.faults().isEmpty()) {
-            return consolePageContext.refuseAt("regions", where.faults().getFirst().in(consolePageContext.text()));
+            return consolePageContext.refuseAt(
+                    "regions", where.faults().getFirst().in(consolePageContext.text()));
         }
         Set<String> allowed = new HashSet<>(acts);
         AuthorisationPreset.named(preset).ifPresent(chosen -> allowed.addAll(chosen.acts()));
@@ -91,7 +92,7 @@ public class PartnersPage {
                 partner,
                 new AuthorisationService.Scope(
                         allowed.stream()
-                                .map(act -> Act.valueOf(act.toUpperCase(Locale.ROOT)))
+                                .map(act -> AuthorisedAct.valueOf(act.toUpperCase(Locale.ROOT)))
                                 .collect(Collectors.toSet()),
                         products.isEmpty() ? Set.of("*") : Set.copyOf(products),
                         where.areas().isEmpty() ? Set.of("*") : where.areas(),
@@ -108,8 +109,10 @@ public class PartnersPage {
             return Optional.of(clock.millis());
         }
         try {
-            return Optional.of(
-                    LocalDate.parse(from).atStartOfDay(consolePageContext.zone()).toInstant().toEpochMilli());
+            return Optional.of(LocalDate.parse(from)
+                    .atStartOfDay(consolePageContext.zone())
+                    .toInstant()
+                    .toEpochMilli());
         } catch (DateTimeParseException unreadable) {
             return Optional.empty();
         }

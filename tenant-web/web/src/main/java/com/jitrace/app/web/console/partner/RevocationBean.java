@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.governance.AuthorisationService;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -22,7 +22,11 @@ public class RevocationBean {
     private String typed = "";
 
     @Inject
-    RevocationBean(PartnerList list, AuthorisationService authorisationService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
+    RevocationBean(
+            PartnerList list,
+            AuthorisationService authorisationService,
+            PageAddress pageAddress,
+            ConsolePageContext consolePageContext) {
         this.list = list;
         this.authorisationService = authorisationService;
         this.pageAddress = pageAddress;

@@ -2,8 +2,8 @@ package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.supply.consent.SupplyConsent;
 import com.jitrace.app.supply.consent.SupplyConsentService;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -76,7 +76,8 @@ public class SupplyConsentList {
         return switch (outcome) {
             case SupplyConsentService.Asked asked -> consolePageContext.go(pageAddress.again(), "code-access.asked");
             case SupplyConsentService.NotAsked not -> consolePageContext.refuse(consolePageContext.say(not.code()));
-            case SupplyConsentService.Unknown unknown -> consolePageContext.refuse(consolePageContext.say("supply-consent.unknown"));
+            case SupplyConsentService.Unknown unknown ->
+                consolePageContext.refuse(consolePageContext.say("supply-consent.unknown"));
         };
     }
 }

@@ -27,6 +27,7 @@ class SupplyConsentTodoSource implements TodoSource {
         long count = who.has(Role.BRAND_ADMIN) ? consents.countUndecided() : 0;
         return count == 0
                 ? List.of()
-                : List.of(new Todo(consolePageContext.say("supply-consent.undecided", count), "/console/partners.xhtml"));
+                : List.of(
+                        new Todo(consolePageContext.say("supply-consent.undecided", count), "/console/partners.xhtml"));
     }
 }

@@ -5,8 +5,8 @@ import com.jitrace.app.governance.territory.TerritoryPeriod;
 import com.jitrace.app.governance.territory.TerritoryService;
 import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.insight.DisplayTexts;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -70,7 +70,8 @@ public class TerritoryBean {
                         : AreaListInput.write(
                                 period.areas().stream().sorted().toList(),
                                 consolePageContext.text().language()),
-                consolePageContext.say("territory.days", displayTexts.day(period.from()), displayTexts.day(period.until())),
+                consolePageContext.say(
+                        "territory.days", displayTexts.day(period.from()), displayTexts.day(period.until())),
                 period.isInForce(now) ? "in-force" : period.lasts(now) ? "later" : "over");
     }
 
@@ -90,7 +91,8 @@ public class TerritoryBean {
         return switch (territories.move(party, places, begin)) {
             case TerritoryService.Moved moved -> consolePageContext.go("partners?partner=" + party, "territory.moved");
             case TerritoryService.NotMoved not -> saveResultMessages.refuse(not.faults());
-            case TerritoryService.UnknownPartner unknown -> consolePageContext.refuse(consolePageContext.say("tiers.unknown"));
+            case TerritoryService.UnknownPartner unknown ->
+                consolePageContext.refuse(consolePageContext.say("tiers.unknown"));
         };
     }
 

@@ -6,8 +6,8 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.web.console.insight.DisplayTexts;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.list.RowSource;
 import com.jitrace.app.web.console.list.TreeModelFactory;
 import jakarta.enterprise.context.RequestScoped;
@@ -60,7 +60,9 @@ public class TiersPage {
     /** Where it stands in the tree, in words. */
     public String position(PartnerTreeService.TierRow row) {
         return Stream.of(
-                        row.brand().equals(consolePageContext.organisation()) ? "" : consolePageContext.say("tiers.for", row.brand()),
+                        row.brand().equals(consolePageContext.organisation())
+                                ? ""
+                                : consolePageContext.say("tiers.for", row.brand()),
                         row.parentName().isEmpty() ? "" : consolePageContext.say("tiers.below", row.parentName()),
                         row.receipts() == PartnerTreeService.Receipts.RECORDED
                                 ? ""
@@ -78,7 +80,9 @@ public class TiersPage {
                         noted.contact(),
                         noted.phone(),
                         noted.address(),
-                        noted.salesperson().isEmpty() ? "" : consolePageContext.say("partners.salesperson-is", noted.salesperson()))
+                        noted.salesperson().isEmpty()
+                                ? ""
+                                : consolePageContext.say("partners.salesperson-is", noted.salesperson()))
                 .filter(words -> !words.isEmpty())
                 .collect(Collectors.joining(" · "));
     }

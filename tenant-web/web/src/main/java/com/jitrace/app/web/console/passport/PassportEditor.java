@@ -12,8 +12,8 @@ import com.jitrace.app.passport.version.Passport;
 import com.jitrace.app.passport.writing.PassportResult;
 import com.jitrace.app.passport.writing.PassportService;
 import com.jitrace.app.web.console.form.SaveResultMessages;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.spi.PassportField;
 import com.jitrace.spi.PassportType;
 import jakarta.annotation.PostConstruct;
@@ -100,8 +100,9 @@ public class PassportEditor {
                                 missing.contains(field) ? consolePageContext.say("passports.required") : "",
                                 consolePageContext.say("passports.access." + field.access()),
                                 Optional.ofNullable(inherited.get(field.id()))
-                                        .map(value ->
-                                                consolePageContext.say("passports.inherited", worded.format(value, consolePageContext.locale())))
+                                        .map(value -> consolePageContext.say(
+                                                "passports.inherited",
+                                                worded.format(value, consolePageContext.locale())))
                                         .orElse(""),
                                 declared.pack()
                                         .texts(consolePageContext.locale())
@@ -148,7 +149,8 @@ public class PassportEditor {
 
     public String about() {
         ProductIdentifier named = passport().subject().identifier();
-        return consolePageContext.say("passport.about." + named.granularity().id(), named.gtin(), named.lot(), named.code());
+        return consolePageContext.say(
+                "passport.about." + named.granularity().id(), named.gtin(), named.lot(), named.code());
     }
 
     public @Nullable String save() {
@@ -175,12 +177,15 @@ public class PassportEditor {
         int missing = passport().missingInDraft().size();
         return missing == 0
                 ? consolePageContext.say("passports.complete")
-                : consolePageContext.say(passport().hasCategory() ? "passports.missing" : "passports.missing-at-least", missing);
+                : consolePageContext.say(
+                        passport().hasCategory() ? "passports.missing" : "passports.missing-at-least", missing);
     }
 
     public @Nullable String saveDraft() {
         return tell(passportService.draft(
-                pack(), PassportChange.of(asked(), changed()), consolePageContext.text().language()));
+                pack(),
+                PassportChange.of(asked(), changed()),
+                consolePageContext.text().language()));
     }
 
     public @Nullable String discardDraft() {
@@ -220,7 +225,8 @@ public class PassportEditor {
                 consolePageContext.go("passports", written.versions() == 0 ? "passports.unchanged" : "passports.saved");
             case PassportResult.Drafted drafted
             when drafted.problems().isEmpty() ->
-                consolePageContext.go(pageAddress.again(), changed().isEmpty() ? "passports.unchanged" : "passports.draft-saved");
+                consolePageContext.go(
+                        pageAddress.again(), changed().isEmpty() ? "passports.unchanged" : "passports.draft-saved");
             case PassportResult.Drafted drafted -> {
                 begin();
                 consolePageContext.refuse(consolePageContext.say("passports.draft-problems"));

@@ -51,7 +51,8 @@ public class PassportImportBean {
                 : passportService.types().stream()
                         .map(one -> new SelectItem(
                                 one.pack().id(),
-                                one.words(one.type().titleKey()).in(consolePageContext.text().language())))
+                                one.words(one.type().titleKey())
+                                        .in(consolePageContext.text().language())))
                         .toList();
     }
 

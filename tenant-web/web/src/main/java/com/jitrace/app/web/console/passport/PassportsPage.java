@@ -4,8 +4,8 @@ import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.passport.author.PassportAuthor;
 import com.jitrace.app.passport.reading.PassportListService;
 import com.jitrace.app.web.console.insight.DisplayNameLookup;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -28,7 +28,11 @@ public class PassportsPage {
     private final DisplayNameLookup displayNameLookup;
 
     @Inject
-    PassportsPage(PassportListService passportListService, PageAddress pageAddress, ConsolePageContext consolePageContext, DisplayNameLookup displayNameLookup) {
+    PassportsPage(
+            PassportListService passportListService,
+            PageAddress pageAddress,
+            ConsolePageContext consolePageContext,
+            DisplayNameLookup displayNameLookup) {
         this.displayNameLookup = displayNameLookup;
         this.passportListService = passportListService;
         this.pageAddress = pageAddress;
@@ -40,7 +44,8 @@ public class PassportsPage {
     }
 
     public String about(PassportListService.PassportRow row) {
-        return consolePageContext.say("passports.granularity." + row.granularity().id()) + " "
+        return consolePageContext.say(
+                        "passports.granularity." + row.granularity().id()) + " "
                 + switch (row.granularity()) {
                     case MODEL -> row.gtin();
                     case BATCH -> row.qualifier();

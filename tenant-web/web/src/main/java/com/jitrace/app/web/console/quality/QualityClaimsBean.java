@@ -20,7 +20,8 @@ public class QualityClaimsBean {
     private String days = String.valueOf(QualityClaimService.USUAL_ANSWER_DAYS);
 
     @Inject
-    QualityClaimsBean(QualityNoticePage page, QualityClaimService qualityClaimService, ConsolePageContext consolePageContext) {
+    QualityClaimsBean(
+            QualityNoticePage page, QualityClaimService qualityClaimService, ConsolePageContext consolePageContext) {
         this.page = page;
         this.qualityClaimService = qualityClaimService;
         this.consolePageContext = consolePageContext;

@@ -3,9 +3,9 @@ package com.jitrace.app.web.console.quality;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.hold.StandardHoldReasons;
+import com.jitrace.app.supply.quality.QualityNotice;
 import com.jitrace.app.supply.quality.QualityNoticeGoods;
 import com.jitrace.app.supply.quality.QualityNoticeRecallState;
-import com.jitrace.app.supply.quality.QualityNotice;
 import com.jitrace.app.supply.quality.QualityNoticeViewService;
 import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.web.console.insight.DisplayNameLookup;
@@ -94,7 +94,9 @@ public class QualityNoticePage {
     }
 
     public String from() {
-        return notice().fromParty().isEmpty() ? notice().writtenByName() : displayNameLookup.party(notice().fromParty());
+        return notice().fromParty().isEmpty()
+                ? notice().writtenByName()
+                : displayNameLookup.party(notice().fromParty());
     }
 
     public String when() {
@@ -138,7 +140,9 @@ public class QualityNoticePage {
         return view().orElseThrow().told().stream()
                 .map(one -> new Told(
                         one.manufacturer(),
-                        one.toldAt() == 0 ? consolePageContext.say("quality.not-told") : consolePageContext.minute(one.toldAt())))
+                        one.toldAt() == 0
+                                ? consolePageContext.say("quality.not-told")
+                                : consolePageContext.minute(one.toldAt())))
                 .toList();
     }
 

@@ -4,8 +4,8 @@ import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.supply.recall.RecallAnswerService;
 import com.jitrace.app.supply.recall.RecallProgress;
 import com.jitrace.app.supply.recall.RecallService;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -56,7 +56,9 @@ public class RecallList {
 
     /** What is wrong with the goods, in the user's language if the brand has translated it. */
     public String reason(RecallService.Published recall) {
-        return recall.notice().map(notice -> notice.in(consolePageContext.text()).reason()).orElse("");
+        return recall.notice()
+                .map(notice -> notice.in(consolePageContext.text()).reason())
+                .orElse("");
     }
 
     public String products(RecallService.Published recall) {
@@ -100,7 +102,9 @@ public class RecallList {
 
     private HolderLine line(Map.Entry<String, Long> items, String answer) {
         return new HolderLine(
-                goodsNameQueries.parties().getOrDefault(items.getKey(), consolePageContext.say("insight.other-partner")),
+                goodsNameQueries
+                        .parties()
+                        .getOrDefault(items.getKey(), consolePageContext.say("insight.other-partner")),
                 items.getValue(),
                 answer);
     }

@@ -4,9 +4,9 @@ import com.jitrace.app.geo.Regions;
 import com.jitrace.app.supply.recall.RecallMarketService;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.app.web.console.layout.PageAddress;
+import com.jitrace.chain.entry.RecallScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -29,13 +29,14 @@ public class RecallTextsBean {
     /** @param markets the countries that read it and have no words yet, or "" */
     public record LanguageRow(Language language, String markets) {}
 
-    private final Map<List<Scope>, List<RecallMarketService.RecallMarket>> markets = new HashMap<>();
+    private final Map<List<RecallScope>, List<RecallMarketService.RecallMarket>> markets = new HashMap<>();
     private final RecallMarketService recallMarketService;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
 
     @Inject
-    RecallTextsBean(RecallMarketService recallMarketService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
+    RecallTextsBean(
+            RecallMarketService recallMarketService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.recallMarketService = recallMarketService;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
@@ -79,7 +80,7 @@ public class RecallTextsBean {
     }
 
     /** The languages of the markets, then the console's and those that were filled in. */
-    public List<LanguageRow> rows(List<Scope> scopes) {
+    public List<LanguageRow> rows(List<RecallScope> scopes) {
         Map<Language, LanguageRow> rows = new LinkedHashMap<>();
         for (RecallMarketService.RecallMarket market : markets.computeIfAbsent(scopes, recallMarketService::of)) {
             rows.put(
@@ -103,7 +104,7 @@ public class RecallTextsBean {
     }
 
     /** The countries that this notice has no words for, or "". */
-    String lacking(List<Scope> scopes, RecallNotice notice) {
+    String lacking(List<RecallScope> scopes, RecallNotice notice) {
         Set<String> written = recallMarketService.languagesOf(notice);
         return rows(scopes).stream()
                 .filter(row ->

@@ -25,7 +25,10 @@ public class RecalledGoodsTodoSource implements TodoSource {
     private final ConsolePageContext consolePageContext;
 
     @Inject
-    RecalledGoodsTodoSource(RecalledGoodsService recalledGoodsService, ProductCatalogue productCatalogue, ConsolePageContext consolePageContext) {
+    RecalledGoodsTodoSource(
+            RecalledGoodsService recalledGoodsService,
+            ProductCatalogue productCatalogue,
+            ConsolePageContext consolePageContext) {
         this.recalledGoodsService = recalledGoodsService;
         this.productCatalogue = productCatalogue;
         this.consolePageContext = consolePageContext;

@@ -7,8 +7,8 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.recall.RecalledSale;
 import com.jitrace.app.supply.recall.RecalledSaleService;
 import com.jitrace.app.web.console.insight.DisplayTexts;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -74,7 +74,8 @@ public class RecalledSaleList {
     }
 
     public String place(RecalledSale sale) {
-        return Regions.withCity(sale.city(), sale.region(), consolePageContext.text().language());
+        return Regions.withCity(
+                sale.city(), sale.region(), consolePageContext.text().language());
     }
 
     public String seller(RecalledSale sale) {

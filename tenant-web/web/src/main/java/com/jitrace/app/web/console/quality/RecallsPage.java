@@ -8,8 +8,8 @@ import com.jitrace.app.web.console.insight.DisplayTexts;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.trace.ImpactWording;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.RecallScope;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -47,7 +47,11 @@ public class RecallsPage {
     private @Nullable RecallImpact effect;
 
     @Inject
-    RecallsPage(RecallService recallService, DisplayTexts displayTexts, RecallTextsBean words, ConsolePageContext consolePageContext) {
+    RecallsPage(
+            RecallService recallService,
+            DisplayTexts displayTexts,
+            RecallTextsBean words,
+            ConsolePageContext consolePageContext) {
         this.recallService = recallService;
         this.displayTexts = displayTexts;
         this.words = words;
@@ -71,7 +75,7 @@ public class RecallsPage {
     }
 
     public @Nullable String recall() {
-        List<Scope> scopes = scopes();
+        List<RecallScope> scopes = scopes();
         if (scopes.isEmpty()) {
             return consolePageContext.refuse(consolePageContext.say("recalls.choose"));
         }
@@ -81,33 +85,35 @@ public class RecallsPage {
         }
         Optional<RecallNotice> notice = words.notice(reason, remedy);
         if (notice.isEmpty()) {
-            return consolePageContext.refuseAt(reason.isBlank() ? "reason" : "remedy", consolePageContext.say("recalls.words", CHARACTERS_MAX));
+            return consolePageContext.refuseAt(
+                    reason.isBlank() ? "reason" : "remedy", consolePageContext.say("recalls.words", CHARACTERS_MAX));
         }
         String lacking = words.lacking(scopes, notice.get());
         return recallService.ask(scopes, notice.get()) instanceof RecallService.NotAsked not
                 ? consolePageContext.refuse(consolePageContext.say(not.code()))
-                : consolePageContext.go("recalls", lacking.isEmpty() ? "recalls.asked" : "recalls.asked-lacking", lacking);
+                : consolePageContext.go(
+                        "recalls", lacking.isEmpty() ? "recalls.asked" : "recalls.asked-lacking", lacking);
     }
 
-    public List<Scope> scopes() {
+    public List<RecallScope> scopes() {
         return lotOrUnit.isBlank()
                 ? scope().stream().toList()
                 : recallService.named(lotOrUnit, Optional.of(product).filter(id -> !id.isEmpty()));
     }
 
-    private Optional<Scope> scope() {
+    private Optional<RecallScope> scope() {
         if (batch.isEmpty()) {
-            return product.isEmpty() ? Optional.empty() : Optional.of(new Scope.OfProduct(product));
+            return product.isEmpty() ? Optional.empty() : Optional.of(new RecallScope.OfProduct(product));
         }
         if (first == null && last == null) {
-            return Optional.of(new Scope.OfBatch(batch));
+            return Optional.of(new RecallScope.OfBatch(batch));
         }
         // users count from 1, the chain from 0
         int from = first == null ? 0 : first - 1;
         int to = last == null ? from : last - 1;
         return from < 0 || to < from || to > ITEMS_MAX
                 ? Optional.empty()
-                : Optional.of(new Scope.OfItems(List.of(new BatchItems(batch, Ranges.of(from, to)))));
+                : Optional.of(new RecallScope.OfItems(List.of(new BatchItems(batch, IndexRanges.of(from, to)))));
     }
 
     /** The text to type as a confirmation: the lot, case or pallet again, the batch's five characters, or the product's GTIN. */
@@ -124,7 +130,8 @@ public class RecallsPage {
         if (known == null) {
             return List.of();
         }
-        long lots = scopes().stream().filter(Scope.OfLot.class::isInstance).count();
+        long lots =
+                scopes().stream().filter(RecallScope.OfLot.class::isInstance).count();
         List<ImpactWording.Line> lines = new ArrayList<>();
         lines.add(new ImpactWording.Line(consolePageContext.say("recalls.reach.items"), known.items()));
         lines.add(new ImpactWording.Line(consolePageContext.say("recalls.reach.lots"), lots > 1 ? lots : 0));

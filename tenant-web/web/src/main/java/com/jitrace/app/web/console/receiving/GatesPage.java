@@ -32,7 +32,10 @@ public class GatesPage {
     private String[] products = {};
 
     @Inject
-    GatesPage(ReceivingGateService receivingGateService, ProductListQueries productListQueries, ConsolePageContext consolePageContext) {
+    GatesPage(
+            ReceivingGateService receivingGateService,
+            ProductListQueries productListQueries,
+            ConsolePageContext consolePageContext) {
         this.receivingGateService = receivingGateService;
         this.productListQueries = productListQueries;
         this.consolePageContext = consolePageContext;
@@ -78,7 +81,9 @@ public class GatesPage {
                             region,
                             regions.stream()
                                     .map(code -> code + " · "
-                                            + Regions.name(code, consolePageContext.text().language()))
+                                            + Regions.name(
+                                                    code,
+                                                    consolePageContext.text().language()))
                                     .collect(Collectors.joining("; "))));
         }
         ReceivingGateService.Opening opening = receivingGateService.open(new GateRequest(

@@ -6,8 +6,8 @@ import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.hold.StandardHoldReasons;
 import com.jitrace.app.supply.receiving.PartHoldService;
 import com.jitrace.app.text.ItemNumberRange;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.trace.PartSourceView;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -64,7 +64,8 @@ public class PartHoldsBean {
                 ? consolePageContext.say("trace.lot")
                 : target.first() == target.last()
                         ? sources.name(target.target() + "/" + target.first())
-                        : new ItemNumberRange(target.target(), target.first(), target.last()).in(consolePageContext.text());
+                        : new ItemNumberRange(target.target(), target.first(), target.last())
+                                .in(consolePageContext.text());
     }
 
     public String reason(PartHold hold) {

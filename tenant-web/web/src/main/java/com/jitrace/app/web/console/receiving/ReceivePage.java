@@ -180,7 +180,8 @@ public class ReceivePage {
                 Stream.of(
                                 decided.ruleTexts().isEmpty() ? sentences(scan).stream() : ofReasons(scan).stream(),
                                 decided.ruleTexts().stream()
-                                        .map(text -> text.in(consolePageContext.text().language())),
+                                        .map(text -> text.in(
+                                                consolePageContext.text().language())),
                                 decided.findings().stream().map(one -> one.in(consolePageContext.text())))
                         .flatMap(some -> some)
                         .toList(),
@@ -204,10 +205,11 @@ public class ReceivePage {
     private List<String> sentences(GateScan scan, GatePartUnit unit) {
         List<String> all = new ArrayList<>(List.of(consolePageContext.say("receiving.unit-parts", unit.parts())));
         unit.ownOf(scan.reasons())
-                .forEach(reason -> all.add(
-                        consolePageContext.say((OF_UNITS.contains(reason) ? "receiving.unit." : "receiving.reason.") + reason)));
+                .forEach(reason -> all.add(consolePageContext.say(
+                        (OF_UNITS.contains(reason) ? "receiving.unit." : "receiving.reason.") + reason)));
         unit.troubles()
-                .forEach(some -> all.add(consolePageContext.items(some.shown()) + ": " + String.join(" ", reasons(some.reasons()))));
+                .forEach(some -> all.add(
+                        consolePageContext.items(some.shown()) + ": " + String.join(" ", reasons(some.reasons()))));
         return all;
     }
 

@@ -22,7 +22,10 @@ public class UnrecordedPartList {
     private @Nullable Map<String, String> gateNames;
 
     @Inject
-    UnrecordedPartList(WaitingScanService waitingScans, ReceivingGateService receivingGateService, ConsolePageContext consolePageContext) {
+    UnrecordedPartList(
+            WaitingScanService waitingScans,
+            ReceivingGateService receivingGateService,
+            ConsolePageContext consolePageContext) {
         this.waitingScans = waitingScans;
         this.receivingGateService = receivingGateService;
         this.consolePageContext = consolePageContext;

@@ -5,10 +5,10 @@ import com.jitrace.app.exchange.epcis.capture.OpenEventService;
 import com.jitrace.app.exchange.epcis.step.EpcisHoldReason;
 import com.jitrace.app.goods.movement.MovementRoles;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.list.RowSource;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -59,7 +59,10 @@ public class CapturesPage {
     }
 
     public String cause(EpcisHoldReason hold) {
-        return consolePageContext.say("routes.in-event", String.valueOf(hold.place()), consolePageContext.say("captures.cause." + hold.cause()));
+        return consolePageContext.say(
+                "routes.in-event",
+                String.valueOf(hold.place()),
+                consolePageContext.say("captures.cause." + hold.cause()));
     }
 
     /** The end of a text's key. */
@@ -71,7 +74,7 @@ public class CapturesPage {
     }
 
     public boolean offersSales(OpenEventService.OpenDocument document) {
-        return !document.customers().isEmpty() && movementRoles.allow(Act.SELL);
+        return !document.customers().isEmpty() && movementRoles.allow(AuthorisedAct.SELL);
     }
 
     /** What it means to record the shipments of the document in the address as sales. */
@@ -87,7 +90,8 @@ public class CapturesPage {
     }
 
     public String sell(String id) {
-        return consolePageContext.go("captures", openEventService.runAsSales(id) ? "captures.started" : "captures.gone");
+        return consolePageContext.go(
+                "captures", openEventService.runAsSales(id) ? "captures.started" : "captures.gone");
     }
 
     public String dismiss(String id) {

@@ -6,8 +6,8 @@ import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RouteKind;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.exchange.route.RouteTransportKind;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -32,7 +32,8 @@ public class RoutesPage {
     private final ConsolePageContext consolePageContext;
 
     @Inject
-    RoutesPage(RouteControlService routeControlService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
+    RoutesPage(
+            RouteControlService routeControlService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.routeControlService = routeControlService;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
@@ -77,7 +78,8 @@ public class RoutesPage {
     }
 
     public String addressOf(IntegrationRoute route) {
-        return (route.place() == RouteTransportKind.HOOK ? consolePageContext.site() : "") + routeControlService.address(route);
+        return (route.place() == RouteTransportKind.HOOK ? consolePageContext.site() : "")
+                + routeControlService.address(route);
     }
 
     /** The end of a text's key. */
@@ -105,9 +107,11 @@ public class RoutesPage {
     }
 
     public List<String> sentences(List<RouteFault> faults) {
-        Stream<String> more =
-                faults.size() > FAULTS_SHOWN_MAX ? Stream.of(consolePageContext.say("routes.more-shown")) : Stream.empty();
-        return Stream.concat(faults.stream().limit(FAULTS_SHOWN_MAX).map(fault -> fault.in(consolePageContext.text())), more)
+        Stream<String> more = faults.size() > FAULTS_SHOWN_MAX
+                ? Stream.of(consolePageContext.say("routes.more-shown"))
+                : Stream.empty();
+        return Stream.concat(
+                        faults.stream().limit(FAULTS_SHOWN_MAX).map(fault -> fault.in(consolePageContext.text())), more)
                 .toList();
     }
 

@@ -5,9 +5,9 @@ import com.jitrace.app.exchange.route.order.ShopOrder;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.PageWarnings;
-import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -30,7 +30,10 @@ public class ShopOrdersPage {
 
     @Inject
     ShopOrdersPage(
-            OrderPackingService orderPackingService, PageWarnings warnings, PageAddress pageAddress, ConsolePageContext consolePageContext) {
+            OrderPackingService orderPackingService,
+            PageWarnings warnings,
+            PageAddress pageAddress,
+            ConsolePageContext consolePageContext) {
         this.orderPackingService = orderPackingService;
         this.warnings = warnings;
         this.pageAddress = pageAddress;
@@ -68,7 +71,8 @@ public class ShopOrdersPage {
         return switch (orderPackingService.pack(pageAddress.text("id"), GoodsSelection.Codes.of(codes), region)) {
             case OrderPackingService.Packed packed -> {
                 warnings.keep(packed.sale().findings().stream()
-                        .map(finding -> finding.text().in(consolePageContext.text().language()))
+                        .map(finding ->
+                                finding.text().in(consolePageContext.text().language()))
                         .toList());
                 yield consolePageContext.go("orders", "orders.packed");
             }

@@ -3,8 +3,8 @@ package com.jitrace.app.web.console.seal;
 import com.jitrace.app.consumer.hiddencode.SealService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -21,7 +21,8 @@ public class SealSettingBean {
     private final ConsolePageContext consolePageContext;
 
     @Inject
-    SealSettingBean(SealService seals, CurrentUser user, PageAddress pageAddress, ConsolePageContext consolePageContext) {
+    SealSettingBean(
+            SealService seals, CurrentUser user, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.seals = seals;
         this.user = user;
         this.pageAddress = pageAddress;

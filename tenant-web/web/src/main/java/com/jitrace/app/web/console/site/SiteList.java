@@ -7,8 +7,8 @@ import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.organisation.site.SiteStaffService;
 import com.jitrace.app.web.console.insight.DisplayTexts;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -69,7 +69,8 @@ public class SiteList {
     }
 
     public String where(Site site) {
-        return Regions.withCity(site.city(), site.region(), consolePageContext.text().language());
+        return Regions.withCity(
+                site.city(), site.region(), consolePageContext.text().language());
     }
 
     /** As the import reads it back. */

@@ -2,8 +2,8 @@ package com.jitrace.app.web.console.site;
 
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.site.SiteStaffService;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;

@@ -5,8 +5,8 @@ import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.SiteForm;
 import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.web.console.form.SaveResultMessages;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -49,7 +49,8 @@ public class SitesPage {
         for (Site site : list.chosen()) {
             name = site.name();
             kind = site.kind().name();
-            region = AreaHierarchy.asTyped(site.region(), consolePageContext.text().language());
+            region = AreaHierarchy.asTyped(
+                    site.region(), consolePageContext.text().language());
             city = site.city();
             gln = site.gln();
             link = site.link();

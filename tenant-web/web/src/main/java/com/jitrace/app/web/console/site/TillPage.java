@@ -23,7 +23,10 @@ public class TillPage {
     private @Nullable String shop;
 
     @Inject
-    TillPage(ShopSaleService shopSaleService, MovementResultMessages movementResultMessages, ConsolePageContext consolePageContext) {
+    TillPage(
+            ShopSaleService shopSaleService,
+            MovementResultMessages movementResultMessages,
+            ConsolePageContext consolePageContext) {
         this.shopSaleService = shopSaleService;
         this.movementResultMessages = movementResultMessages;
         this.consolePageContext = consolePageContext;
@@ -36,7 +39,9 @@ public class TillPage {
                     .shop()
                     .map(site -> site.name() + " · "
                             + Regions.withCity(
-                                    site.city(), site.region(), consolePageContext.text().language()))
+                                    site.city(),
+                                    site.region(),
+                                    consolePageContext.text().language()))
                     .orElse("");
         }
         return shop;

@@ -36,7 +36,8 @@ public class ClaimPage {
     /** The claim in the address, or none. */
     public List<QualityClaimView> named() {
         if (named == null) {
-            named = claimAnswerService.read(consolePageContext.parameter("id")).stream().toList();
+            named = claimAnswerService.read(consolePageContext.parameter("id")).stream()
+                    .toList();
         }
         return named;
     }
@@ -46,7 +47,8 @@ public class ClaimPage {
     }
 
     public @Nullable String answer(boolean accepted) {
-        ClaimAnswerService.Outcome outcome = claimAnswerService.answer(consolePageContext.parameter("id"), accepted, words);
+        ClaimAnswerService.Outcome outcome =
+                claimAnswerService.answer(consolePageContext.parameter("id"), accepted, words);
         return outcome == ClaimAnswerService.Outcome.ANSWERED
                 ? consolePageContext.go("claim?id=" + named().getFirst().id(), "quality.answer.ANSWERED")
                 : consolePageContext.refuse(consolePageContext.say("quality.answer." + outcome));

@@ -22,7 +22,10 @@ public class DrawnRangeBean {
     private final PlaceForm place = new PlaceForm();
 
     @Inject
-    DrawnRangeBean(PartRegistrationService partRegistrationService, PlaceField placeField, ConsolePageContext consolePageContext) {
+    DrawnRangeBean(
+            PartRegistrationService partRegistrationService,
+            PlaceField placeField,
+            ConsolePageContext consolePageContext) {
         this.partRegistrationService = partRegistrationService;
         this.placeField = placeField;
         this.consolePageContext = consolePageContext;
@@ -39,7 +42,8 @@ public class DrawnRangeBean {
             return false;
         }
         OptionalInt missing = partRegistrationService.firstUnregistered(range.selection());
-        missing.ifPresent(index -> consolePageContext.refuse(consolePageContext.say("part.not-registered", range.getBatch(), index + 1)));
+        missing.ifPresent(index ->
+                consolePageContext.refuse(consolePageContext.say("part.not-registered", range.getBatch(), index + 1)));
         return missing.isEmpty();
     }
 

@@ -187,7 +187,9 @@ public class PartRecordsPage {
             return null;
         }
         consolePageContext.go(
-                "partrecords", "part.registered", consolePageContext.items(((PartRegistrationService.Registered) result).subject()));
+                "partrecords",
+                "part.registered",
+                consolePageContext.items(((PartRegistrationService.Registered) result).subject()));
         return choose();
     }
 

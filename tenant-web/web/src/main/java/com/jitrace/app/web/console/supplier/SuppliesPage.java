@@ -82,8 +82,8 @@ public class SuppliesPage {
     public List<SelectItem> lists() {
         return drawn().stream()
                 .filter(SupplierPartService.Drawn::there)
-                .map(one ->
-                        new SelectItem(one.ref(), one.ref() + " · " + one.name() + " · " + consolePageContext.number(one.count())))
+                .map(one -> new SelectItem(
+                        one.ref(), one.ref() + " · " + one.name() + " · " + consolePageContext.number(one.count())))
                 .toList();
     }
 
@@ -109,7 +109,8 @@ public class SuppliesPage {
                     fetched.csv().getBytes(StandardCharsets.UTF_8));
             return null;
         }
-        return consolePageContext.refuse(consolePageContext.say(result instanceof CodeDrawService.NotFetched not ? not.code() : "part.unknown"));
+        return consolePageContext.refuse(
+                consolePageContext.say(result instanceof CodeDrawService.NotFetched not ? not.code() : "part.unknown"));
     }
 
     /** Sends the labels of a draw as the answer to this request. */

@@ -34,7 +34,9 @@ public class SupplyList {
 
     public String state(SupplyShipment one) {
         return switch (one.stage()) {
-            case FAILED -> consolePageContext.say("supply.failed", one.failureIn(consolePageContext.text().language()));
+            case FAILED ->
+                consolePageContext.say(
+                        "supply.failed", one.failureIn(consolePageContext.text().language()));
             case ISSUING -> consolePageContext.say("supply.at-customer");
             default -> consolePageContext.say("supply.under-way");
         };

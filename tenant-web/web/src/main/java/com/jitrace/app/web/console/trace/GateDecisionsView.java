@@ -63,13 +63,19 @@ public class GateDecisionsView {
                     StandardHoldReasons.translated(hold.reason(), consolePageContext.text())));
             if (!hold.isInForce()) {
                 lines.add(new Line(
-                        hold.liftedAt(), consolePageContext.say("receiving.lifted"), hold.liftedByName(), hold.liftedWords()));
+                        hold.liftedAt(),
+                        consolePageContext.say("receiving.lifted"),
+                        hold.liftedByName(),
+                        hold.liftedWords()));
             }
         }
         finalCheckService
                 .steps(ref, index)
-                .forEach(step -> lines.add(
-                        new Line(step.at(), consolePageContext.say("assembly.step." + step.kind()), step.byName(), step.words())));
+                .forEach(step -> lines.add(new Line(
+                        step.at(),
+                        consolePageContext.say("assembly.step." + step.kind()),
+                        step.byName(),
+                        step.words())));
         lines.sort(Comparator.comparingLong(Line::at));
         return lines;
     }
@@ -87,7 +93,8 @@ public class GateDecisionsView {
         }
         return consolePageContext.say(
                 scan.unit().isPresent() ? "receiving.of-unit" : "receiving.of-part",
-                consolePageContext.say(scan.isGoodSample() ? "receiving.decision.SAMPLED" : "deliveries." + scan.decision()));
+                consolePageContext.say(
+                        scan.isGoodSample() ? "receiving.decision.SAMPLED" : "deliveries." + scan.decision()));
     }
 
     private Line line(GateScan scan) {
@@ -99,7 +106,8 @@ public class GateDecisionsView {
         }
         scan.unit().stream()
                 .flatMap(unit -> unit.troubles().stream())
-                .forEach(some -> details.add(consolePageContext.say("receiving.kept-out", consolePageContext.items(some.shown()))));
+                .forEach(some -> details.add(
+                        consolePageContext.say("receiving.kept-out", consolePageContext.items(some.shown()))));
         details.addAll(scan.measuredValues());
         if (!scan.words().isEmpty()) {
             details.add(scan.words());

@@ -18,7 +18,11 @@ public class HeldPartList {
     private final ConsolePageContext consolePageContext;
 
     @Inject
-    HeldPartList(HeldPartService heldParts, PartSourceView sources, ItemStateWording itemStateWording, ConsolePageContext consolePageContext) {
+    HeldPartList(
+            HeldPartService heldParts,
+            PartSourceView sources,
+            ItemStateWording itemStateWording,
+            ConsolePageContext consolePageContext) {
         this.heldParts = heldParts;
         this.sources = sources;
         this.itemStateWording = itemStateWording;

@@ -37,11 +37,14 @@ public class ImpactWording {
         Map<String, Long> finished = new TreeMap<>(known.byStatus());
         finished.remove(ItemState.CONSUMED);
         finished.forEach((status, items) -> lines.add(new Line(
-                "– " + consolePageContext.say(status.equals(ItemState.RELEASED) ? "status.in-market" : "status." + status), items)));
+                "– "
+                        + consolePageContext.say(
+                                status.equals(ItemState.RELEASED) ? "status.in-market" : "status." + status),
+                items)));
         lines.add(new Line(consolePageContext.say("trace.reach.on-the-way"), known.onTheWay()));
         new TreeMap<>(known.held())
-                .forEach((party, items) ->
-                        lines.add(new Line(consolePageContext.say("trace.reach.held", displayNameLookup.party(party)), items)));
+                .forEach((party, items) -> lines.add(
+                        new Line(consolePageContext.say("trace.reach.held", displayNameLookup.party(party)), items)));
         lines.add(new Line(consolePageContext.say("trace.sealed"), known.sealed()));
         new TreeMap<>(known.stock())
                 .forEach((party, pieces) -> lines.add(new Line(

@@ -79,7 +79,8 @@ public class ItemJourneyView {
         return (registers || announces ? sources.find(step.ref(), step.first()) : Optional.<PartSource>empty())
                 .filter(part -> part.entered().isPresent()
                         || (registers && !part.maker().equals(part.supplier())))
-                .map(part -> consolePageContext.say(registers ? "way.registered-for" : "way.announced-for", part.maker()));
+                .map(part ->
+                        consolePageContext.say(registers ? "way.registered-for" : "way.announced-for", part.maker()));
     }
 
     /** The chain has parts that stay at a gate as a shipment to oneself, and a refusal as a receipt and a shipment back. */
@@ -90,7 +91,8 @@ public class ItemJourneyView {
             return consolePageContext.say("way.for-partner." + step.act(), displayNameLookup.party(partner));
         }
         if (step.isToItself() && !step.prior().addressee().isEmpty()) {
-            return consolePageContext.say("way.reclaimed", displayNameLookup.party(step.prior().addressee()));
+            return consolePageContext.say(
+                    "way.reclaimed", displayNameLookup.party(step.prior().addressee()));
         }
         if (step.isToItself()) {
             return consolePageContext.say(
@@ -108,7 +110,9 @@ public class ItemJourneyView {
             return consolePageContext.say("way.sent-back");
         }
         String what = act(step.act(), step.leafIndex());
-        return step.act().equals(OBSERVE) && !step.viaUnit().isEmpty() ? consolePageContext.say("way.of-unit", what) : what;
+        return step.act().equals(OBSERVE) && !step.viaUnit().isEmpty()
+                ? consolePageContext.say("way.of-unit", what)
+                : what;
     }
 
     /** Whether the step ships the item to the party from which it came. */

@@ -26,7 +26,10 @@ class ItemStateWording {
     private @Nullable Map<Integer, TraceWarningService.Warning> warnings;
 
     @Inject
-    ItemStateWording(DisplayNameLookup displayNameLookup, ConsolePageContext consolePageContext, TraceWarningService traceWarningService) {
+    ItemStateWording(
+            DisplayNameLookup displayNameLookup,
+            ConsolePageContext consolePageContext,
+            TraceWarningService traceWarningService) {
         this.displayNameLookup = displayNameLookup;
         this.consolePageContext = consolePageContext;
         this.traceWarningService = traceWarningService;
@@ -43,7 +46,9 @@ class ItemStateWording {
     String of(ItemStateCounts standings) {
         if (standings.all().size() == 1) {
             ItemStateCounts.Standing one = standings.all().get(0);
-            return one.addressee().isEmpty() ? consolePageContext.say("status." + one.status()) : consolePageContext.say("trace.on-the-way");
+            return one.addressee().isEmpty()
+                    ? consolePageContext.say("status." + one.status())
+                    : consolePageContext.say("trace.on-the-way");
         }
         return sentence(standings.all(), consolePageContext::say, displayNameLookup::party, displayNameLookup::region);
     }

@@ -14,8 +14,8 @@ import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PartnerReportedSteps;
 import com.jitrace.app.web.console.form.ItemNumberConversion;
-import com.jitrace.app.web.console.insight.DisplayTexts;
 import com.jitrace.app.web.console.insight.DisplayNameLookup;
+import com.jitrace.app.web.console.insight.DisplayTexts;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -117,7 +117,8 @@ public class ItemViewPage {
     }
 
     public String state() {
-        return item().map(known -> consolePageContext.say("status." + known.state().status()))
+        return item().map(known ->
+                        consolePageContext.say("status." + known.state().status()))
                 .orElse("");
     }
 

@@ -58,8 +58,8 @@ public class ItemWarningsView {
                         && line.ref().equals(ref)
                         && line.first() <= index
                         && index <= line.last())
-                .forEach(line ->
-                        all.add(new Said(consolePageContext.say("difference." + line.kind()), "/console/incoming.xhtml#reports")));
+                .forEach(line -> all.add(new Said(
+                        consolePageContext.say("difference." + line.kind()), "/console/incoming.xhtml#reports")));
         code.ifPresent(known -> all.addAll(reports(known)));
         return all;
     }

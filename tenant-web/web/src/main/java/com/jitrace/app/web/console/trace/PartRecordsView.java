@@ -101,7 +101,10 @@ public class PartRecordsView {
                 row.stored().lot(),
                 row.drawings().stream()
                         .map(one -> new PartFilesBean.Row(
-                                one.title(), consolePageContext.say("part.file." + one.kind()), one.sha256(), address(one.sha256())))
+                                one.title(),
+                                consolePageContext.say("part.file." + one.kind()),
+                                one.sha256(),
+                                address(one.sha256())))
                         .toList(),
                 consolePageContext.minute(row.stored().writtenAt()),
                 values(row),
@@ -125,7 +128,10 @@ public class PartRecordsView {
                     plain ? value.text() : value.text() + " " + SpecificationCharacteristic.asDrawn(value.unit()),
                     trouble(deviations, name)));
         });
-        row.read().sealed().keySet().forEach(name -> values.add(new Value(name, consolePageContext.say("trace.sealed"), "")));
+        row.read()
+                .sealed()
+                .keySet()
+                .forEach(name -> values.add(new Value(name, consolePageContext.say("trace.sealed"), "")));
         deviations.stream()
                 .filter(one -> one.kind() == SpecificationComparison.Kind.MISSING)
                 .filter(one -> values.stream().noneMatch(value -> value.name().equals(one.name())))

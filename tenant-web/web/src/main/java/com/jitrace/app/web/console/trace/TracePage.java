@@ -9,8 +9,8 @@ import com.jitrace.app.supply.trace.Trace;
 import com.jitrace.app.supply.trace.TraceNode;
 import com.jitrace.app.supply.trace.TraceService;
 import com.jitrace.app.supply.trace.TraceWarningService;
-import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.InstalledPartRange;
+import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.web.console.insight.DisplayNameLookup;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.TreeModelFactory;
@@ -292,7 +292,9 @@ public class TracePage {
                 node.depth() + 1,
                 label(node),
                 address(node),
-                amount(node).orElseGet(() -> consolePageContext.number(node.content().count())),
+                amount(node)
+                        .orElseGet(
+                                () -> consolePageContext.number(node.content().count())),
                 state(node),
                 items == null ? "" : source(items),
                 items != null ? items.lot() : node.content() instanceof TraceNode.Pieces pieces ? pieces.lot() : "",
@@ -306,7 +308,9 @@ public class TracePage {
     private String source(TraceNode.Items items) {
         return sources.find(items.items().ref(), items.items().span().first())
                 .map(part -> items.count() > 1 ? part.in(consolePageContext.text()) : sources.describe(part))
-                .orElseGet(() -> items.maker().isEmpty() ? "" : consolePageContext.say("source.made", displayNameLookup.party(items.maker())));
+                .orElseGet(() -> items.maker().isEmpty()
+                        ? ""
+                        : consolePageContext.say("source.made", displayNameLookup.party(items.maker())));
     }
 
     private static Optional<String> amount(TraceNode node) {
@@ -320,7 +324,8 @@ public class TracePage {
                             items.items().ref(), items.items().span().first())
                     .filter(any -> items.count() == 1 || !further(node).isEmpty());
             return first.map(PartSource::label)
-                            .orElseGet(() -> consolePageContext.items(items.items().name()))
+                            .orElseGet(
+                                    () -> consolePageContext.items(items.items().name()))
                     + (items.product().isEmpty() ? "" : " " + items.product());
         } else if (node.content() instanceof TraceNode.Pieces pieces) {
             return pieces.product().isEmpty() ? pieces.lot() : pieces.product();
@@ -346,7 +351,8 @@ public class TracePage {
     }
 
     private String deed(String key, InstalledPartRange.Deed deed, boolean sealed) {
-        return consolePageContext.say(key, consolePageContext.minute(deed.time()), sealed ? "" : displayNameLookup.party(deed.author()));
+        return consolePageContext.say(
+                key, consolePageContext.minute(deed.time()), sealed ? "" : displayNameLookup.party(deed.author()));
     }
 
     private String address(TraceNode node) {

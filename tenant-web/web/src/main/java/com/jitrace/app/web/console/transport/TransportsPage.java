@@ -14,8 +14,8 @@ import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.flow.TransportRouteMap;
 import com.jitrace.app.web.console.insight.DisplayNameLookup;
-import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -44,7 +44,11 @@ public class TransportsPage {
 
     @Inject
     TransportsPage(
-            TransportQueries transportQueries, DisplayNameLookup displayNameLookup, PageAddress pageAddress, ConsolePageContext consolePageContext, Clock clock) {
+            TransportQueries transportQueries,
+            DisplayNameLookup displayNameLookup,
+            PageAddress pageAddress,
+            ConsolePageContext consolePageContext,
+            Clock clock) {
         this.transportQueries = transportQueries;
         this.displayNameLookup = displayNameLookup;
         this.pageAddress = pageAddress;
@@ -75,7 +79,8 @@ public class TransportsPage {
         if (maps == null) {
             maps = chosen().stream()
                     .filter(way -> !way.points().isEmpty())
-                    .map(way -> TransportRouteMap.of(way.points(), consolePageContext.text().language()))
+                    .map(way -> TransportRouteMap.of(
+                            way.points(), consolePageContext.text().language()))
                     .toList();
         }
         return maps;
@@ -115,8 +120,8 @@ public class TransportsPage {
     public String place(ImplausibleTravel.Fix fix) {
         Language language = consolePageContext.text().language();
         return Cities.nearest(fix.point().latitude(), fix.point().longitude())
-                .map(city ->
-                        consolePageContext.say("transport.near", city.name(language), Regions.countryName(city.country(), language)))
+                .map(city -> consolePageContext.say(
+                        "transport.near", city.name(language), Regions.countryName(city.country(), language)))
                 .orElseGet(() -> degrees(fix));
     }
 

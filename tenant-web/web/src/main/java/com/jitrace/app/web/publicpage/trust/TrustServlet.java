@@ -8,7 +8,7 @@ import com.jitrace.app.sync.chainstatus.PublicChainFacts;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.publicpage.ItemServlet;
 import com.jitrace.app.web.template.Templates;
-import com.jitrace.chain.adapter.http.ReadInterface;
+import com.jitrace.chain.adapter.http.ChainHttpApi;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
@@ -31,7 +31,7 @@ public class TrustServlet extends HttpServlet {
     private final transient PublicChainFacts facts;
     private final transient PublicLicenceService publicLicenceService;
     private final transient LegalPageService legalPageService;
-    private final transient ReadInterface chain;
+    private final transient ChainHttpApi chain;
     private final transient Templates templates;
 
     @Inject
@@ -39,7 +39,7 @@ public class TrustServlet extends HttpServlet {
             PublicChainFacts facts,
             PublicLicenceService publicLicenceService,
             LegalPageService legalPageService,
-            ReadInterface chain,
+            ChainHttpApi chain,
             Templates templates) {
         this.facts = facts;
         this.publicLicenceService = publicLicenceService;

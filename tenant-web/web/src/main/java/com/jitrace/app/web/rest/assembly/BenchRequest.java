@@ -5,7 +5,7 @@ import com.jitrace.app.web.rest.PlaceFields;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RequestWithAlternatives;
 import com.jitrace.app.web.rest.assembly.AssemblyFields.CountedPieces;
-import com.jitrace.chain.entry.Stock;
+import com.jitrace.chain.entry.CountedPartsStatement;
 import jakarta.validation.Valid;
 import java.util.HashSet;
 import java.util.List;
@@ -79,7 +79,7 @@ public sealed interface BenchRequest extends PlaceFields, RequestWithAlternative
         }
 
         AssemblyRecorder.Flow pieces() {
-            for (Stock.Flow way : Stock.Flow.values()) {
+            for (CountedPartsStatement.Flow way : CountedPartsStatement.Flow.values()) {
                 if (way.name().equals(flow.toUpperCase(Locale.ROOT))) {
                     return new AssemblyRecorder.Flow(
                             way,

@@ -5,8 +5,8 @@ import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.source.PartSourceReader;
 import com.jitrace.app.supply.trace.ItemStateCounts;
 import com.jitrace.app.supply.trace.TraceNode;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.InstalledPartRange;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -100,7 +100,10 @@ public record TraceStop(
             }
             Optional<InstalledPartRange.Deed> visible = sealed ? Optional.empty() : Optional.of(deed);
             return Optional.of(new TraceEntry(
-                    deed.leaf(), deed.time(), visible.map(InstalledPartRange.Deed::author), visible.map(InstalledPartRange.Deed::region)));
+                    deed.leaf(),
+                    deed.time(),
+                    visible.map(InstalledPartRange.Deed::author),
+                    visible.map(InstalledPartRange.Deed::region)));
         }
     }
 

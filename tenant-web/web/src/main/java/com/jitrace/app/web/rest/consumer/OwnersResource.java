@@ -10,7 +10,7 @@ import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
-import com.jitrace.chain.entry.OwnersWord;
+import com.jitrace.chain.entry.OwnerSignedStatement;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
@@ -74,7 +74,7 @@ public class OwnersResource {
                     "The item is stolen or found; withdraw voids open offers, veto stops a recovery, and renounce gives the item up.")
     @APIResponseSchema(value = OwnerSequenceResponse.class, responseCode = "202")
     public Response flag(@BeanParam ItemAddress address, OwnerFlag request) {
-        OwnersWord.Kind kind = Stream.of(OwnersWord.Kind.values())
+        OwnerSignedStatement.Kind kind = Stream.of(OwnerSignedStatement.Kind.values())
                 .filter(one -> one.written().equals(request.act()))
                 .findFirst()
                 .orElseThrow(() -> RequestValidation.refuse(

@@ -129,7 +129,8 @@ public class DryRunsResource {
     @RequiredApiScope(ApiKeyScope.CAPTURE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryLineFile", summary = "Try a line's file")
-    public DryRunResponse packing(@BeanParam LinePlaceParameters place, @BeanParam ColumnParameters columns, byte[] file) {
+    public DryRunResponse packing(
+            @BeanParam LinePlaceParameters place, @BeanParam ColumnParameters columns, byte[] file) {
         return answer(columns.in(LineImporter.KIND, place.options(lastPlaceService)), file);
     }
 

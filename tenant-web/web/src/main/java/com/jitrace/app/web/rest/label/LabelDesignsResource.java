@@ -2,9 +2,9 @@ package com.jitrace.app.web.rest.label;
 
 import com.jitrace.app.goods.label.LabelDesign;
 import com.jitrace.app.goods.label.LabelDesignService;
+import com.jitrace.app.goods.label.LabelPaper;
 import com.jitrace.app.goods.label.LabelPrintCheck;
 import com.jitrace.app.goods.label.LabelProofService;
-import com.jitrace.app.goods.label.LabelPaper;
 import com.jitrace.app.goods.label.Symbology;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest.market;
 
 import com.jitrace.app.channel.inspection.InspectedItem;
-import com.jitrace.app.channel.inspection.SellerInspectionService;
 import com.jitrace.app.channel.inspection.SellerInspection;
+import com.jitrace.app.channel.inspection.SellerInspectionService;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;

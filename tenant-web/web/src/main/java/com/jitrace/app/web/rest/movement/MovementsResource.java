@@ -97,7 +97,8 @@ public class MovementsResource {
         movementService.requireRightToRelease();
         return movementResponses.of(
                 movementService.record(
-                        new ReleaseGoodsCommand(request.selection(), request.lot(), where(request)), request.packValues()),
+                        new ReleaseGoodsCommand(request.selection(), request.lot(), where(request)),
+                        request.packValues()),
                 request.codes(),
                 language);
     }
@@ -165,7 +166,8 @@ public class MovementsResource {
         GoodsSelection goods = request.selection();
         PlaceInput to = where(request, request.site())
                 .orElseThrow(() -> RequestValidation.refuse("PLACE", "A transfer needs \"site\" or \"region\"."));
-        return movementResponses.of(movementService.record(new SiteTransferCommand(goods, to)), request.codes(), language);
+        return movementResponses.of(
+                movementService.record(new SiteTransferCommand(goods, to)), request.codes(), language);
     }
 
     @POST
@@ -178,7 +180,8 @@ public class MovementsResource {
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response takeBack(ReturnRequest request, @BeanParam ResponseLanguage language) {
         return movementResponses.of(
-                movementService.record(new ReturnGoodsCommand(request.selection(), where(request)), request.packValues()),
+                movementService.record(
+                        new ReturnGoodsCommand(request.selection(), where(request)), request.packValues()),
                 request.codes(),
                 language);
     }
@@ -217,7 +220,8 @@ public class MovementsResource {
     @Operation(operationId = "correctRecord", summary = "Take back a recorded movement")
     @APIResponseSchema(value = CorrectionResponse.class, responseCode = "202")
     public Response correct(CorrectionRequest request, @BeanParam ResponseLanguage language) {
-        RecordingResult outcome = movementService.record(new CorrectRecordCommand(request.submission(), where(request)));
+        RecordingResult outcome =
+                movementService.record(new CorrectRecordCommand(request.submission(), where(request)));
         if (outcome instanceof RecordingResult.Waiting waiting) {
             List<String> leftOut =
                     waiting.leftOut().stream().map(ItemRangeOrUnit::toString).toList();

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest.part;
 
-import com.jitrace.app.supply.part.PartRecordOrigin;
 import com.jitrace.app.supply.part.PartRecord;
 import com.jitrace.app.supply.part.PartRecordEntry;
+import com.jitrace.app.supply.part.PartRecordOrigin;
 import com.jitrace.app.supply.part.PartRecordViewService;
 import com.jitrace.app.supply.specification.SpecificationComparison;
 import java.util.HexFormat;

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.partner;
 
 import com.jitrace.app.web.rest.RequestValidation;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.AuthorisedAct;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -29,11 +29,11 @@ public interface AuthorisationScope {
     long until();
 
     /** Refuses an act that does not exist. */
-    default Set<Act> knownActs() {
-        Set<Act> known = new HashSet<>();
+    default Set<AuthorisedAct> knownActs() {
+        Set<AuthorisedAct> known = new HashSet<>();
         for (String act : acts()) {
             try {
-                known.add(Act.valueOf(act.toUpperCase(Locale.ROOT)));
+                known.add(AuthorisedAct.valueOf(act.toUpperCase(Locale.ROOT)));
             } catch (IllegalArgumentException e) {
                 throw RequestValidation.refuse(
                         "ACT", "There is no act \"" + act + "\"; usual ones are receive, ship, sell and return.");

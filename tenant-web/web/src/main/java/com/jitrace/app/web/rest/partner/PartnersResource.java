@@ -17,7 +17,7 @@ import com.jitrace.app.web.rest.RequestWithAlternatives;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
-import com.jitrace.chain.entry.Malformed;
+import com.jitrace.chain.entry.MalformedStatementException;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.validation.constraints.Max;
@@ -210,7 +210,7 @@ public class PartnersResource {
                 request.until());
         try {
             return RestResponses.waiting(authorisationService.authorise(party, scope));
-        } catch (Malformed e) {
+        } catch (MalformedStatementException e) {
             throw RequestValidation.refuse(
                     "SCOPE_FORM",
                     "Name at least one act, product and region, or only * for all products or regions. \"until\" must not be before \"from\". The fault: "

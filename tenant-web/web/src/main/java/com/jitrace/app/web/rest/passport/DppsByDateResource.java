@@ -40,7 +40,8 @@ public class DppsByDateResource {
     @APIResponse(responseCode = "403", ref = "OtherProblem")
     public Response read(
             @BeanParam DppQuery query,
-            @QueryParam("representation") @Parameter(description = DppPassportReader.FORMS) @Nullable String representation) {
+            @QueryParam("representation") @Parameter(description = DppPassportReader.FORMS) @Nullable
+                    String representation) {
         if (query.time().isEmpty()) {
             throw RequestValidation.missing("date");
         }

@@ -36,7 +36,8 @@ public class DppsByProductResource {
     @APIResponse(responseCode = "403", ref = "OtherProblem")
     public Response read(
             @BeanParam DppQuery query,
-            @QueryParam("representation") @Parameter(description = DppPassportReader.FORMS) @Nullable String representation) {
+            @QueryParam("representation") @Parameter(description = DppPassportReader.FORMS) @Nullable
+                    String representation) {
         return dppPassportReader.answer(query, representation);
     }
 }

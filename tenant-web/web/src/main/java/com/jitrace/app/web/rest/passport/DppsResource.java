@@ -56,7 +56,8 @@ public class DppsResource {
     @APIResponse(responseCode = "403", ref = "OtherProblem")
     public Response read(
             @BeanParam DppQuery query,
-            @QueryParam("representation") @Parameter(description = DppPassportReader.FORMS) @Nullable String representation) {
+            @QueryParam("representation") @Parameter(description = DppPassportReader.FORMS) @Nullable
+                    String representation) {
         return dppPassportReader.answer(query, representation);
     }
 
@@ -87,7 +88,9 @@ public class DppsResource {
     @APIResponseSchema(value = PassportRevision[].class, responseCode = "200")
     @APIResponse(responseCode = "403", ref = "OtherProblem")
     public Response versions(@BeanParam DppQuery query) {
-        return Response.ok(publicPassportService.history(dppPassportReader.required(query).passport()).stream()
+        return Response.ok(publicPassportService
+                        .history(dppPassportReader.required(query).passport())
+                        .stream()
                         .map(one -> new PassportRevision(
                                 Instant.ofEpochMilli(one.writtenAt()).toString(),
                                 one.granularity().id()))

@@ -248,7 +248,8 @@ public class PassportsResource {
                             schema = @Schema(type = SchemaType.OBJECT, description = DppPassportReader.CONTENT)))
     public Response document(
             @Parameter(required = true, description = SUBJECT) @QueryParam("subject") @DefaultValue("") String subject,
-            @Parameter(description = DppPassportReader.FORMS) @QueryParam("representation") @Nullable String representation) {
+            @Parameter(description = DppPassportReader.FORMS) @QueryParam("representation") @Nullable
+                    String representation) {
         return dppPassportReader.answer(
                 passportListService
                         .find(subject, "")

@@ -11,9 +11,9 @@ import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.quality.RecallTextFields.RecallTranslation;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Malformed;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.MalformedStatementException;
+import com.jitrace.chain.entry.RecallScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -208,7 +208,7 @@ public class RecallsResource {
             description = "Lifts it for exactly these goods.")
     @APIResponseSchema(value = RecallAnswer.class, responseCode = "202")
     public Response lift(RecallGoods request) {
-        List<Scope> scopes = scopes(request);
+        List<RecallScope> scopes = scopes(request);
         return answer(recallService.askToLift(
                 request.lot().or(request::unit).isPresent() ? recallService.toLift(scopes) : scopes));
     }
@@ -223,24 +223,24 @@ public class RecallsResource {
         };
     }
 
-    private List<Scope> scopes(RecallGoodsFields goods) {
+    private List<RecallScope> scopes(RecallGoodsFields goods) {
         return goods.lot()
                 .or(goods::unit)
                 .map(name -> recallService.named(name, goods.product()))
                 .orElseGet(() -> List.of(scope(goods)));
     }
 
-    private static Scope scope(RecallGoodsFields goods) {
+    private static RecallScope scope(RecallGoodsFields goods) {
         try {
             if (goods.batch().isEmpty()) {
-                return new Scope.OfProduct(RequestValidation.text(goods.product(), "product"));
+                return new RecallScope.OfProduct(RequestValidation.text(goods.product(), "product"));
             }
             String batch = goods.batch().get();
             return goods.first().isPresent()
-                    ? new Scope.OfItems(List.of(new BatchItems(
-                            batch, Ranges.of(goods.first().get(), RequestValidation.whole(goods.last(), "last")))))
-                    : new Scope.OfBatch(batch);
-        } catch (Malformed e) {
+                    ? new RecallScope.OfItems(List.of(new BatchItems(
+                            batch, IndexRanges.of(goods.first().get(), RequestValidation.whole(goods.last(), "last")))))
+                    : new RecallScope.OfBatch(batch);
+        } catch (MalformedStatementException e) {
             // a text that is neither an id nor a batch reference cannot name goods
             throw RequestValidation.notFound();
         }

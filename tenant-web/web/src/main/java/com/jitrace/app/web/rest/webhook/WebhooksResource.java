@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest.webhook;
 
-import com.jitrace.app.exchange.webhook.ChatWebhookForm;
 import com.jitrace.app.exchange.webhook.ChatServiceKind;
 import com.jitrace.app.exchange.webhook.ChatSettings;
+import com.jitrace.app.exchange.webhook.ChatWebhookForm;
 import com.jitrace.app.exchange.webhook.WebhookForm;
 import com.jitrace.app.exchange.webhook.WebhookLogEntry;
 import com.jitrace.app.exchange.webhook.WebhookLogService;

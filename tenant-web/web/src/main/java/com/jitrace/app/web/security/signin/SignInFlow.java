@@ -60,7 +60,9 @@ public class SignInFlow {
 
     boolean admit(HttpServletRequest request, HttpServletResponse response, SignedInUser who) {
         return security.authenticate(
-                        request, response, AuthenticationParameters.withParams().credential(new PasswordlessCredential(who)))
+                        request,
+                        response,
+                        AuthenticationParameters.withParams().credential(new PasswordlessCredential(who)))
                 == AuthenticationStatus.SUCCESS;
     }
 

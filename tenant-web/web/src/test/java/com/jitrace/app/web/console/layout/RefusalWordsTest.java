@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.chain.entry.Reason;
+import com.jitrace.chain.entry.RefusalReason;
 import org.junit.jupiter.api.Test;
 
 class RefusalWordsTest {
     @Test
     void everyReasonOfTheChainReadsAsASentenceThatSaysWhatToDo() {
         for (Language language : Language.CONSOLE) {
-            for (Reason reason : Reason.values()) {
+            for (RefusalReason reason : RefusalReason.values()) {
                 assertThat(Texts.in(language).say("refusal." + reason))
                         .as("%s in %s", reason, language)
                         .doesNotContain("refusal.")

@@ -10,10 +10,10 @@ import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.OwnerKey;
 import com.jitrace.app.web.testing.Reply;
 import com.jitrace.app.web.testing.TestBrand;
-import com.jitrace.chain.entry.OwnersWord;
-import com.jitrace.chain.entry.Transfer;
+import com.jitrace.chain.entry.OwnerSignedStatement;
+import com.jitrace.chain.entry.OwnerTransferStatement;
+import com.jitrace.chain.merkle.DomainSeparationTag;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.Tag;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.ByteArrayInputStream;
@@ -111,8 +111,8 @@ class OwnersRestIT {
         assertThat(payload(status.bytes()).getString("id")).isEqualTo(list);
 
         OwnableItem item = owner.item();
-        byte[] stolen =
-                Tag.OWNER.before(OwnersWord.signed(item.chain(), OwnersWord.Kind.STOLEN, item.name(), item.sequence()));
+        byte[] stolen = DomainSeparationTag.OWNER.before(OwnerSignedStatement.signed(
+                item.chain(), OwnerSignedStatement.Kind.STOLEN, item.name(), item.sequence()));
         JsonObject flagged = PHONE.post(
                         path(1, "flags"), Body.of("act", "stolen").and("sig", owner.sign(stolen)))
                 .expect(202)
@@ -139,13 +139,13 @@ class OwnersRestIT {
                 PHONE.post(path(2, "offers/readings"), invitation).expect(200).object();
         assertThat(open.getBoolean("present")).isFalse();
         OwnableItem item = owner.item();
-        byte[] offered = Tag.OFFER.before(Transfer.Offer.signed(
+        byte[] offered = DomainSeparationTag.OFFER.before(OwnerTransferStatement.Offer.signed(
                 item.chain(),
                 invite.key(),
                 item.name(),
                 open.getJsonNumber("notAfter").longValue(),
                 item.sequence()));
-        byte[] accepted = Tag.ACCEPT.before(Transfer.Accept.signed(
+        byte[] accepted = DomainSeparationTag.ACCEPT.before(OwnerTransferStatement.Accept.signed(
                 item.name(), taker.key(), Hash.over(offered).hex()));
         Body byTaker = invitation.and("k", taker.key());
         PHONE.post(

@@ -21,11 +21,11 @@ import com.jitrace.app.web.testing.Reply;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestPartner;
 import com.jitrace.chain.checkpoint.Genesis;
-import com.jitrace.chain.epoch.Succession;
-import com.jitrace.chain.proof.AnswerCheck;
-import com.jitrace.chain.proof.Label;
+import com.jitrace.chain.epoch.ValidatorSuccession;
+import com.jitrace.chain.proof.CheckpointSigners;
 import com.jitrace.chain.proof.LooseJsonReader;
-import com.jitrace.chain.proof.Signers;
+import com.jitrace.chain.proof.PrintedItemLabel;
+import com.jitrace.chain.proof.VerdictProofVerifier;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
@@ -143,12 +143,13 @@ class PlaceComparisonIT {
                 .contains("place.sold-elsewhere");
 
         VerdictProofBuilder verdictProofBuilder = APPLICATION.the(VerdictProofBuilder.class);
-        Signers signers = new Signers(
-                Genesis.parse(verdictProofBuilder.genesis()), Succession.parse(verdictProofBuilder.succession()));
-        assertThat(AnswerCheck.check(
+        CheckpointSigners signers = new CheckpointSigners(
+                Genesis.parse(verdictProofBuilder.genesis()),
+                ValidatorSuccession.parse(verdictProofBuilder.succession()));
+        assertThat(VerdictProofVerifier.check(
                                 signers,
                                 LooseJsonReader.read(reply.text().getBytes(UTF_8)),
-                                new Label("", bottles.code(0)))
+                                new PrintedItemLabel("", bottles.code(0)))
                         .status())
                 .isEqualTo("sold");
     }

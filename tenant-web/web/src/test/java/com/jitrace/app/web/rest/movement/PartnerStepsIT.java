@@ -20,11 +20,11 @@ import com.jitrace.app.web.testing.Reply;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestPartner;
 import com.jitrace.chain.checkpoint.Genesis;
-import com.jitrace.chain.epoch.Succession;
-import com.jitrace.chain.proof.AnswerCheck;
-import com.jitrace.chain.proof.Label;
+import com.jitrace.chain.epoch.ValidatorSuccession;
+import com.jitrace.chain.proof.CheckpointSigners;
 import com.jitrace.chain.proof.LooseJsonReader;
-import com.jitrace.chain.proof.Signers;
+import com.jitrace.chain.proof.PrintedItemLabel;
+import com.jitrace.chain.proof.VerdictProofVerifier;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
@@ -68,9 +68,13 @@ class PartnerStepsIT {
                 .get("items/" + bottles.gtin() + "/" + bottles.code(bottle) + "?division=" + division)
                 .expect(200);
         VerdictProofBuilder verdictProofBuilder = APPLICATION.the(VerdictProofBuilder.class);
-        Signers signers = new Signers(
-                Genesis.parse(verdictProofBuilder.genesis()), Succession.parse(verdictProofBuilder.succession()));
-        assertThat(AnswerCheck.check(signers, LooseJsonReader.read(answer.bytes()), new Label("", bottles.code(bottle)))
+        CheckpointSigners signers = new CheckpointSigners(
+                Genesis.parse(verdictProofBuilder.genesis()),
+                ValidatorSuccession.parse(verdictProofBuilder.succession()));
+        assertThat(VerdictProofVerifier.check(
+                                signers,
+                                LooseJsonReader.read(answer.bytes()),
+                                new PrintedItemLabel("", bottles.code(bottle)))
                         .status())
                 .isIn("released", "sold");
         return answer.object().getString("state");

@@ -15,7 +15,7 @@ import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.Reply;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.LogTree;
+import com.jitrace.chain.merkle.MerkleLogTree;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.nio.charset.StandardCharsets;
@@ -91,18 +91,18 @@ class PassportVersionsIT {
                 .as("empty groups look like any other")
                 .hasSize(4);
         assertThat(body.getString("product")).isEqualTo(batch.product());
-        assertThat(LogTree.includes(
+        assertThat(MerkleLogTree.includes(
                         Hash.hex(body.getString("lotCommit")),
                         proof.getInt("size"),
                         proof.getInt("index"),
-                        LogTree.leafHash(bytes(proof, "header")),
+                        MerkleLogTree.leafHash(bytes(proof, "header")),
                         Hash.split(proof.getString("path"))))
                 .isTrue();
-        assertThat(LogTree.includes(
+        assertThat(MerkleLogTree.includes(
                         Hash.of(Base64.getDecoder().decode(checkpoint.get(2))),
                         Long.parseLong(checkpoint.get(1)),
                         entry.getInt("index"),
-                        LogTree.leafHash(bytes(entry, "leaf")),
+                        MerkleLogTree.leafHash(bytes(entry, "leaf")),
                         Hash.split(entry.getString("inclusion"))))
                 .isTrue();
         return JsonFactory.read(opening.getString("values"));

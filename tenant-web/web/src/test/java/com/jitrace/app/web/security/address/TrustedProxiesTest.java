@@ -157,7 +157,7 @@ class TrustedProxiesTest {
                 .isEqualTo(address(outside));
     }
 
-    /** The launcher's SettingsTest has the same values. */
+    /** The launcher's LauncherSettingsTest has the same values. */
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -1,0 +1,25 @@
+package com.jitrace.chain.entry;
+
+/** The addressee takes custody of goods that were shipped to it. */
+public record ReceiveStatement(EventGoods goods, EventDetails details) implements MovementStatement {
+    static final String TYPE = "receive";
+
+    @Override
+    public String type() {
+        return TYPE;
+    }
+
+    @Override
+    public AuthorisedAct act() {
+        return AuthorisedAct.RECEIVE;
+    }
+
+    @Override
+    public CanonicalJson body() {
+        return details.addTo(goods.addTo(CanonicalJson.EMPTY));
+    }
+
+    static ReceiveStatement read(JsonFieldReader f) {
+        return new ReceiveStatement(EventGoods.read(f), EventDetails.read(f));
+    }
+}

@@ -1,6 +1,0 @@
-package com.jitrace.chain.ledger;
-
-import com.jitrace.chain.checkpoint.ValidatorSet;
-
-/** The validators whose quorum signs a block, and their epoch. */
-public record InForce(long epoch, ValidatorSet set) {}

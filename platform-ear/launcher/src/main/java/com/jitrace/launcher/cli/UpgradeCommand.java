@@ -1,0 +1,103 @@
+package com.jitrace.launcher.cli;
+
+import com.jitrace.launcher.home.RunningLauncher;
+import com.jitrace.launcher.settings.LauncherSettings;
+import com.jitrace.launcher.trouble.StartFailedException;
+import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Prepares the change to a newer archive, also while JiTrace runs: makes a backup, lets the new version check this machine,
+ * and says what is left to do. It replaces nothing itself: the program belongs to root, and this runs as the user who owns the data.
+ */
+final class UpgradeCommand {
+    /** Makes a backup and returns its exit code. */
+    @FunctionalInterface
+    interface Backup {
+        int make(LauncherSettings settings, List<String> arguments, Consumer<String> say);
+    }
+
+    private final Backup backup;
+
+    UpgradeCommand(Backup backup) {
+        this.backup = backup;
+    }
+
+    /** @param arguments the folder of the new archive, then what the backup wants to know */
+    int run(ArchiveInstallation installation, List<String> arguments, Consumer<String> say) {
+        if (arguments.isEmpty()) {
+            throw new StartFailedException("name the folder of the new archive, like /opt/jitrace-2.0.0");
+        }
+        Path next = Path.of(arguments.get(0)).toAbsolutePath().normalize();
+        Version version = newer(installation, next);
+
+        if (backup.make(installation.settings(), arguments.subList(1, arguments.size()), say) != CommandLine.DONE) {
+            throw new StartFailedException("there is no backup, so nothing was changed");
+        }
+        if (!healthy(installation, next)) {
+            throw new StartFailedException("version " + version
+                    + " finds something wrong here: correct it and try again, or start" + " this version as before");
+        }
+        sayWhatIsLeft(installation, next, say);
+        return CommandLine.DONE;
+    }
+
+    private static Version newer(ArchiveInstallation installation, Path next) {
+        if (!Files.isExecutable(next.resolve("bin/jitrace"))) {
+            throw new StartFailedException(next + " is no unpacked archive of JiTrace: unpack it there first");
+        }
+        Version old = version(installation.root());
+        Version version = version(next);
+        if (version.compareTo(old) < 0) {
+            throw new StartFailedException(next + " has version " + version + ", which is older than this one (" + old
+                    + "). To go back, restore a backup that the older version made");
+        }
+        return version;
+    }
+
+    static Version version(Path root) {
+        try {
+            return Version.parse(Files.readString(root.resolve("VERSION")).strip());
+        } catch (IOException | IllegalArgumentException e) {
+            throw new StartFailedException(
+                    "The version in " + root.resolve("VERSION") + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** Runs the new version's doctor with the settings of this one; its lines go to the terminal. */
+    private static boolean healthy(ArchiveInstallation installation, Path next) {
+        ProcessBuilder doctor = new ProcessBuilder(next.resolve("bin/jitrace").toString(), "doctor").inheritIO();
+        installation.file().ifPresent(file -> doctor.environment().put("JITRACE_CONF", file.toString()));
+        doctor.environment().put("JITRACE_HOME", installation.settings().home().toString());
+        try {
+            return doctor.start().waitFor() == CommandLine.DONE;
+        } catch (IOException e) {
+            throw new StartFailedException("The new version cannot be run: " + e.getMessage(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private static void sayWhatIsLeft(ArchiveInstallation installation, Path next, Consumer<String> say) {
+        Path root = installation.root();
+        say.accept("Left to do, on one web node at a time:");
+        if (RunningLauncher.of(installation.settings().home()).isPresent()) {
+            say.accept("  systemctl stop jitrace     (or bin/jitrace stop)");
+        }
+        installation
+                .file()
+                .filter(file -> file.startsWith(root))
+                .ifPresent(file -> say.accept("  cp " + file + " " + next.resolve(root.relativize(file))));
+        Path home = installation.settings().home();
+        if (home.startsWith(root)) {
+            say.accept("  mv " + home + " " + next.resolve(root.relativize(home)));
+        }
+        say.accept("  ln -sfn " + next + " /opt/jitrace && systemctl start jitrace     (the service, as root)");
+        say.accept("  " + next.resolve("bin/jitrace") + " start     (without a service)");
+    }
+}
