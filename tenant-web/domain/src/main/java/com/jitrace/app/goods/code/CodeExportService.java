@@ -15,6 +15,7 @@ import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -84,10 +85,11 @@ public class CodeExportService implements ApprovalHandler {
                 ? CodeExport.Format.CSV
                 : CodeExport.Format.valueOf(format.toUpperCase(Locale.ROOT));
         return databases.inTransaction(who.organisation(), () -> {
-            CodeBatch batch = codeBatchRepository.find(ref).orElse(null);
-            if (batch == null || readModelQueries.batch(ref).isEmpty()) {
+            Optional<CodeBatch> found = codeBatchRepository.find(ref);
+            if (found.isEmpty() || readModelQueries.batch(ref).isEmpty()) {
                 return new NotAsked("capture.unknown-batch", "");
             }
+            CodeBatch batch = found.get();
             if (first < 0 || last < first || last >= batch.count()) {
                 return new NotAsked("capture.range", "");
             }

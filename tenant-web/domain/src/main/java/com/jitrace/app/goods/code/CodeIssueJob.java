@@ -164,9 +164,6 @@ public class CodeIssueJob implements JobHandler {
     /** Frees the quota. */
     @Override
     public void givenUp(CanonicalJson parameters) {
-        CodeBatch batch = codeBatchRepository.find(parameters.text("batch")).orElse(null);
-        if (batch != null) {
-            batch.givenUp();
-        }
+        codeBatchRepository.find(parameters.text("batch")).ifPresent(CodeBatch::givenUp);
     }
 }

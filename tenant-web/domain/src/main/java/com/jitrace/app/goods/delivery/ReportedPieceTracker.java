@@ -127,10 +127,12 @@ class ReportedPieceTracker {
     }
 
     private boolean isOnItsWay(long outboxId) {
-        OutboxMessage row =
-                outboxId == 0 ? null : outboxRepository.find(outboxId).orElse(null);
-        return row != null
-                && (row.state() == OutboxMessage.State.WAITING || row.state() == OutboxMessage.State.SUBMITTED);
+        return outboxId != 0
+                && outboxRepository
+                        .find(outboxId)
+                        .map(OutboxMessage::state)
+                        .filter(state -> state == OutboxMessage.State.WAITING || state == OutboxMessage.State.SUBMITTED)
+                        .isPresent();
     }
 
     private Set<DeliveryDiscrepancyDecision> decisions(

@@ -93,9 +93,12 @@ public class FirstLabelProgressService {
 
     /** Empty once the codes are issued. */
     private Optional<Position> beforeCodes(FirstLabelProgress row, boolean ordered, boolean refused) {
-        Product product = productRepository.find(row.productId()).orElse(null);
+        boolean gone = productRepository
+                .find(row.productId())
+                .map(Product::isWithdrawn)
+                .orElse(true);
         boolean recorded = readModelQueries.product(row.productId()).isPresent();
-        if (product == null || product.isWithdrawn() || (!recorded && refused)) {
+        if (gone || (!recorded && refused)) {
             return Optional.of(new Position(Next.PRODUCT, false));
         }
         if (readModelQueries.batch(row.ref()).isPresent()) {

@@ -81,11 +81,11 @@ public class SsccService {
     }
 
     private Optional<Sscc> next(String prefix) {
-        SsccCounter serial = ssccSerialRepository.lock(prefix).orElse(null);
-        if (serial == null) {
-            serial = new SsccCounter(prefix);
-            ssccSerialRepository.insert(serial);
-        }
+        SsccCounter serial = ssccSerialRepository.lock(prefix).orElseGet(() -> {
+            SsccCounter first = new SsccCounter(prefix);
+            ssccSerialRepository.insert(first);
+            return first;
+        });
         int digits = SERIAL_AND_PREFIX_DIGITS - prefix.length();
         String number = String.valueOf(serial.take());
         while (number.length() <= digits) {

@@ -90,7 +90,7 @@ public class AllotmentLookup {
     }
 
     SupplierPartService.Drawn batch(Party party, CodeAllotment allotment, SupplierCodeBatch draw) {
-        CodeBatch batch = codeBatchRepository.find(draw.ref()).orElse(null);
+        Optional<CodeBatch> batch = codeBatchRepository.find(draw.ref());
         return new SupplierPartService.Drawn(
                 party.id(),
                 draw.ref(),
@@ -98,14 +98,17 @@ public class AllotmentLookup {
                 productRepository.find(allotment.productId()).map(Product::name).orElse(""),
                 draw.count(),
                 readModelQueries.batch(draw.ref()).isPresent(),
-                batch == null || batch.state() == CodeBatch.State.GIVEN_UP || isRefused(batch),
+                batch.map(found -> found.state() == CodeBatch.State.GIVEN_UP || isRefused(found))
+                        .orElse(true),
                 draw.fetched());
     }
 
     /** By the chain, or by a brand that declined to sign. */
     private boolean isRefused(CodeBatch batch) {
-        OutboxMessage row = outboxRepository.find(batch.outboxId()).orElse(null);
-        return row != null && row.state() == OutboxMessage.State.REFUSED;
+        return outboxRepository
+                .find(batch.outboxId())
+                .filter(row -> row.state() == OutboxMessage.State.REFUSED)
+                .isPresent();
     }
 
     /** The supplier's allotment for which this GTIN is approved. */

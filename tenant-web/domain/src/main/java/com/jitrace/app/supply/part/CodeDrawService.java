@@ -161,11 +161,15 @@ public class CodeDrawService {
     }
 
     private Fetch fetch(SignedInUser who, Party party, String ref, BaseUrl address) {
-        SupplierCodeBatch draw = partDrawRepository.lock(ref).orElse(null);
+        Optional<SupplierCodeBatch> locked = partDrawRepository.lock(ref);
+        if (locked.isEmpty()) {
+            return new Unknown();
+        }
+        SupplierCodeBatch draw = locked.get();
         Optional<CodeAllotment> mine = partAllotmentRepository.ofParty(party.id()).stream()
-                .filter(allotment -> draw != null && allotment.id().equals(draw.allotmentId()))
+                .filter(allotment -> allotment.id().equals(draw.allotmentId()))
                 .findAny();
-        if (draw == null || mine.isEmpty() || !draw.isPrinted()) {
+        if (mine.isEmpty() || !draw.isPrinted()) {
             return new Unknown();
         }
         if (!supplierAuthorisationChecker.covers(party.id(), mine.get().productId())) {

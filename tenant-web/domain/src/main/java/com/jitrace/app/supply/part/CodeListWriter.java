@@ -1,7 +1,6 @@
 package com.jitrace.app.supply.part;
 
 import com.jitrace.app.goods.code.BaseUrl;
-import com.jitrace.app.goods.code.CodeBatch;
 import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.code.CodeDownload;
 import com.jitrace.app.goods.code.CodeDownloadRepository;
@@ -55,12 +54,11 @@ class CodeListWriter {
      * @param who the user who gets the list; the entry names the organisation if it is another one
      */
     Optional<String> write(Party supplier, String ref, SignedInUser who, BaseUrl baseUrl) {
-        CodeBatch batch = codeBatchRepository.find(ref).orElse(null);
-        if (batch == null || batch.count() > CODES_MAX) {
-            return Optional.empty();
-        }
-        return codeRevealService
-                .openForPartner(supplier, who.organisationName(), CodePurpose.DRAWN_LIST, ref, batch.count())
+        return codeBatchRepository
+                .find(ref)
+                .filter(batch -> batch.count() <= CODES_MAX)
+                .flatMap(batch -> codeRevealService.openForPartner(
+                        supplier, who.organisationName(), CodePurpose.DRAWN_LIST, ref, batch.count()))
                 .map(codes -> write(codes, who, baseUrl));
     }
 

@@ -99,10 +99,11 @@ public class GateOverrideService implements ApprovalHandler {
         SignedInUser who = user.required();
         OrganisationParties self = partFactCollector.self(who.organisation());
         return databases.inTransaction(who.organisation(), () -> {
-            GateScan found = gateScanRepository.find(scan).orElse(null);
-            if (found == null) {
+            Optional<GateScan> stored = gateScanRepository.find(scan);
+            if (stored.isEmpty()) {
                 return new NotAsked("receiving.no-scan");
             }
+            GateScan found = stored.get();
             Optional<String> trouble = trouble(self, found);
             if (trouble.isPresent()) {
                 return new NotAsked(trouble.get());

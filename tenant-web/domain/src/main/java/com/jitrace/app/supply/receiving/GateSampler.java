@@ -31,18 +31,15 @@ record GateSampler(PartRepository partRepository, GateCountRepository gateCountR
         for (Map.Entry<GateDecisionCounts.Id, List<GatePartFacts>> some :
                 byCount(parts).entrySet()) {
             if (isMeasured(some.getKey().productId())) {
-                GateDecisionCounts count =
-                        gateCountRepository.find(some.getKey()).orElse(null);
+                long judged = gateCountRepository
+                        .find(some.getKey())
+                        .map(GateDecisionCounts::judged)
+                        .orElse(0L);
                 long passed = some.getValue().stream()
                         .filter(part -> part.standing().sample() == GatePartState.Sample.PASSED)
                         .count();
                 missing += Math.max(
-                        0,
-                        gate.sampling()
-                                        .dueWithin(
-                                                count == null ? 0 : count.judged(),
-                                                some.getValue().size())
-                                - passed);
+                        0, gate.sampling().dueWithin(judged, some.getValue().size()) - passed);
             }
         }
         return missing;
