@@ -24,7 +24,7 @@ class JoinedPartnerLabelListener implements DomainEventListener {
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final Outbox outbox;
-    private final UnitLabelRepository unitLabelRepository;
+    private final UnitLabelDelivery unitLabelDelivery;
     private final UnitRepository unitRepository;
 
     @Inject
@@ -32,12 +32,12 @@ class JoinedPartnerLabelListener implements DomainEventListener {
             Databases databases,
             OrganisationDirectory organisationDirectory,
             Outbox outbox,
-            UnitLabelRepository unitLabelRepository,
+            UnitLabelDelivery unitLabelDelivery,
             UnitRepository unitRepository) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.outbox = outbox;
-        this.unitLabelRepository = unitLabelRepository;
+        this.unitLabelDelivery = unitLabelDelivery;
         this.unitRepository = unitRepository;
     }
 
@@ -64,7 +64,7 @@ class JoinedPartnerLabelListener implements DomainEventListener {
                         unit -> unit.custody().custodian(), Collectors.mapping(PackedUnit::id, Collectors.toList())))
                 .forEach((sender, units) -> organisationDirectory
                         .partyById(sender)
-                        .ifPresent(from -> unitLabelRepository.copy(from.organisation(), units, party)));
+                        .ifPresent(from -> unitLabelDelivery.copy(from.organisation(), units, party)));
         return pending ? Result.TRY_LATER : Result.DONE;
     }
 }

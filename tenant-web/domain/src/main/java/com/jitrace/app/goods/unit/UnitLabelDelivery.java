@@ -1,7 +1,11 @@
 package com.jitrace.app.goods.unit;
 
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.sync.outbox.PreSubmitDelivery;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
@@ -16,9 +20,22 @@ import java.util.Map;
 @ApplicationScoped
 public class UnitLabelDelivery implements PreSubmitDelivery {
     private final UnitLabelRepository unitLabelRepository;
+    private final Databases databases;
+    private final OrganisationDirectory organisationDirectory;
+    private final OutboxRepository outboxRepository;
+    private final UnitRepository unitRepository;
 
     @Inject
-    UnitLabelDelivery(UnitLabelRepository unitLabelRepository) {
+    UnitLabelDelivery(
+            UnitLabelRepository unitLabelRepository,
+            Databases databases,
+            OrganisationDirectory organisationDirectory,
+            OutboxRepository outboxRepository,
+            UnitRepository unitRepository) {
+        this.unitRepository = unitRepository;
+        this.outboxRepository = outboxRepository;
+        this.organisationDirectory = organisationDirectory;
+        this.databases = databases;
         this.unitLabelRepository = unitLabelRepository;
     }
 
@@ -37,6 +54,23 @@ public class UnitLabelDelivery implements PreSubmitDelivery {
                         .add(unit.unit());
             }
         }
-        unitsByAddressee.forEach((to, units) -> unitLabelRepository.copy(from, units, to));
+        unitsByAddressee.forEach((to, units) -> copy(from, units, to));
+    }
+
+    /** Copies the SSCCs of shipped units, and of the units inside them, to the addressee. */
+    void copy(OrganisationId sender, List<String> sent, String toParty) {
+        List<UnitLabel> known = databases.inTransaction(
+                sender,
+                () -> unitLabelRepository.findAll(ShippedContents.of(outboxRepository, unitRepository, sent)
+                        .units()));
+        if (known.isEmpty()) {
+            return;
+        }
+        organisationDirectory
+                .partyById(toParty)
+                .ifPresent(party -> databases.inTransaction(party.organisation(), () -> {
+                    known.forEach(label -> unitLabelRepository.keepOfSender(label.unitId(), label.sscc()));
+                    return true;
+                }));
     }
 }

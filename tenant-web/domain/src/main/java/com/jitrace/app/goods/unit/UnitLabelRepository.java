@@ -2,11 +2,7 @@ package com.jitrace.app.goods.unit;
 
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.serial.PrintedSerial;
-import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.UnitRepository;
@@ -31,26 +27,14 @@ public class UnitLabelRepository {
 
     private static final Duration NUMBER_RESERVED = Duration.ofDays(365);
 
-    private final Databases databases;
-    private final OrganisationDirectory organisationDirectory;
     private final Clock clock;
     private final Session session;
-    private final OutboxRepository outboxRepository;
     private final UnitRepository unitRepository;
 
     @Inject
-    UnitLabelRepository(
-            Databases databases,
-            OrganisationDirectory organisationDirectory,
-            Clock clock,
-            Session session,
-            OutboxRepository outboxRepository,
-            UnitRepository unitRepository) {
-        this.databases = databases;
-        this.organisationDirectory = organisationDirectory;
+    UnitLabelRepository(Clock clock, Session session, UnitRepository unitRepository) {
         this.clock = clock;
         this.session = session;
-        this.outboxRepository = outboxRepository;
         this.unitRepository = unitRepository;
     }
 
@@ -142,7 +126,7 @@ public class UnitLabelRepository {
     }
 
     /** A copied number must not hide a unit that is in use here, so its label counts as the older one. */
-    private void keepOfSender(String unit, String sscc) {
+    void keepOfSender(String unit, String sscc) {
         if (session.find(UnitLabel.class, unit) == null) {
             long since = unit(sscc)
                     .filter(first ->
@@ -153,26 +137,11 @@ public class UnitLabelRepository {
         }
     }
 
-    /** Copies the SSCCs of shipped units, and of the units inside them, to the addressee. */
-    void copy(OrganisationId sender, List<String> sent, String toParty) {
-        List<UnitLabel> known = databases.inTransaction(
-                sender,
-                () -> session
-                        .byMultipleIds(UnitLabel.class)
-                        .multiLoad(ShippedContents.of(outboxRepository, unitRepository, sent)
-                                .units())
-                        .stream()
-                        .filter(Objects::nonNull)
-                        .toList());
-        if (known.isEmpty()) {
-            return;
-        }
-        organisationDirectory
-                .partyById(toParty)
-                .ifPresent(party -> databases.inTransaction(party.organisation(), () -> {
-                    known.forEach(label -> keepOfSender(label.unitId(), label.sscc()));
-                    return true;
-                }));
+    /** Units without a known label are left out. */
+    List<UnitLabel> findAll(List<String> units) {
+        return session.findMultiple(UnitLabel.class, units).stream()
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /** Whether the organisation with these parties may see a unit's contents: it holds the unit, is its addressee, or may see items in it. */
