@@ -58,10 +58,15 @@ public class AlertQueries {
                 .load(ids -> unitOfWork.inTransaction(() -> alertRepository.where(SqlList.inOrder("a.id", ids))));
     }
 
-    /** At most {@value #ROWS_MAX} alerts, after the first {@code offset}. */
-    public List<Alert> list(AlertFilter filter, int offset, int rows) {
-        Sql condition = AlertRepository.condition(filter, unitOfWork.user().accountId());
-        Sql query = Sql.of("? ? LIMIT ? OFFSET ?", condition, orderBy(filter), Math.min(rows, ROWS_MAX), offset);
+    /** The beginning of the open alerts, for an overview that need not count them. */
+    public List<Alert> strongestOpen(int rowsMax) {
+        Sql condition =
+                AlertRepository.condition(AlertFilter.OPEN, unitOfWork.user().accountId());
+        Sql query = Sql.of(
+                "? ORDER BY ? LIMIT ?",
+                condition,
+                Sql.of(AlertFilter.Order.STRONGEST.columns),
+                Math.min(rowsMax, ROWS_MAX));
         return unitOfWork.inTransaction(() -> alertRepository.where(query));
     }
 
@@ -84,9 +89,5 @@ public class AlertQueries {
         return unitOfWork.inTransaction(() -> Sql.of(
                         "SELECT party_id, name FROM partner WHERE party_id IN (SELECT partner FROM alert) ORDER BY name")
                 .list(session, row -> new AlertedPartner(row.getString("party_id"), row.getString("name"))));
-    }
-
-    private static Sql orderBy(AlertFilter filter) {
-        return Sql.of("ORDER BY " + filter.order().columns);
     }
 }

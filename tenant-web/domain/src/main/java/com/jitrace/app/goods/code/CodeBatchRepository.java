@@ -86,12 +86,8 @@ public class CodeBatchRepository {
         session.flush();
     }
 
-    List<CodeBatch> list(String product, int offset, int rowsMax) {
-        return session.createQuery(
-                        "from CodeBatch b where :product in ('', b.productId) order by b.orderedAt desc, b.ref",
-                        CodeBatch.class)
-                .setParameter("product", Sql.ascii(product))
-                .setFirstResult(offset)
+    List<CodeBatch> newest(int rowsMax) {
+        return session.createQuery("from CodeBatch b order by b.orderedAt desc, b.ref", CodeBatch.class)
                 .setMaxResults(rowsMax)
                 .list();
     }

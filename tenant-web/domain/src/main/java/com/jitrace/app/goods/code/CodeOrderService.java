@@ -81,17 +81,10 @@ public class CodeOrderService {
         return databases.inTransaction(user.required().organisation(), codeQuotaCalculator::left);
     }
 
-    /** The brand's orders, newest first, after the first {@code offset}. */
+    /** The brand's last {@value #ROWS_MAX} orders, newest first. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public List<CodeBatch> all(int offset) {
-        return all("", offset);
-    }
-
-    /** The same for one product, or for all (""). */
-    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public List<CodeBatch> all(String product, int offset) {
-        return databases.inTransaction(
-                user.required().organisation(), () -> codeBatchRepository.list(product, offset, ROWS_MAX));
+    public List<CodeBatch> newest() {
+        return databases.inTransaction(user.required().organisation(), () -> codeBatchRepository.newest(ROWS_MAX));
     }
 
     /** One order of the signed-in brand. */

@@ -144,6 +144,7 @@ public class ProductListQueries {
     }
 
     /** The orders of a product, or of all for ""; newest first. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public ListRows<CodeBatch> orders(String product, ListQuery query) {
         SqlList list = new SqlList("b.ref", GoodsNameQueries.orders(query.text(), product), "b.ordered_at DESC, b.ref")
                 .sortable("product", "p.name")

@@ -45,7 +45,10 @@ public class PartHold {
     private String placedByName;
     private long placedAt;
     private long liftedAt;
+
+    @SuppressWarnings("UnusedVariable") // Hibernate stores it
     private @Nullable String liftedBy;
+
     private String liftedByName = "";
     private String liftedWords = "";
 
@@ -64,7 +67,7 @@ public class PartHold {
         this.placedAt = now;
     }
 
-    public String id() {
+    public String getId() {
         return id;
     }
 

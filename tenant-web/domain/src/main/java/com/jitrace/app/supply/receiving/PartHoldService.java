@@ -85,8 +85,8 @@ public class PartHoldService {
                 .map(target -> new PartHold(idGenerator.next(), target, reason, who, now))
                 .toList();
         holds.forEach(partHoldRepository::add);
-        eventPublisher.publish(new HoldChangedEvent(holds.getFirst().id(), false));
-        return holds.stream().map(PartHold::id).toList();
+        eventPublisher.publish(new HoldChangedEvent(holds.getFirst().getId(), false));
+        return holds.stream().map(PartHold::getId).toList();
     }
 
     /** Holds items without a person's decision, in the caller's transaction; any administrator can lift them. Returns the holds' ids. */
@@ -125,15 +125,16 @@ public class PartHoldService {
         SignedInUser who = user.required();
         return databases.inTransaction(who.organisation(), () -> {
             receivingGateRepository.lockAll();
-            PartHold hold = partHoldRepository.lock(id).orElse(null);
-            if (hold == null || !hold.isInForce() || hold.placedBy().equals(who.accountId())) {
-                return false;
-            }
-            hold.lift(who, words, clock.millis());
-            gateLookupQueries.flush();
-            gatePartStateRepository.lifted(hold.target());
-            eventPublisher.publish(new HoldChangedEvent(hold.id(), true));
-            return true;
+            Optional<PartHold> liftable = partHoldRepository
+                    .lock(id)
+                    .filter(hold -> hold.isInForce() && !hold.placedBy().equals(who.accountId()));
+            liftable.ifPresent(hold -> {
+                hold.lift(who, words, clock.millis());
+                gateLookupQueries.flush();
+                gatePartStateRepository.lifted(hold.target());
+                eventPublisher.publish(new HoldChangedEvent(hold.getId(), true));
+            });
+            return liftable.isPresent();
         });
     }
 

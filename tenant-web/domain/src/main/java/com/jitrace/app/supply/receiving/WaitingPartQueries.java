@@ -142,11 +142,7 @@ public class WaitingPartQueries {
                         .number(session));
     }
 
-    /** What lies at any gate, newest first; the first page is 1. */
-    public List<WaitingPart> page(int page) {
-        return list(Sql.of("TRUE"), Sql.of("since DESC, ref, item LIMIT ? OFFSET ?", ROWS_MAX, (page - 1L) * ROWS_MAX));
-    }
-
+    /** What lies at any gate, newest first. */
     public ListRows<WaitingPart> page(ListQuery query) {
         OrganisationParties self = partFactCollector.self(user.required().organisation());
         SqlList list = new SqlList(

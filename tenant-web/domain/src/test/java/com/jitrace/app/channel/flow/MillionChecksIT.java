@@ -133,7 +133,7 @@ class MillionChecksIT {
     void alertsAreReadInTime() {
         measure("alerts of the overview", 0.3, () -> {
             assertThat(alertQueries.readOpenCount().all()).isEqualTo(YearOfChecks.ALERTS);
-            assertThat(alertQueries.list(AlertFilter.OPEN, 0, 5)).hasSize(5);
+            assertThat(alertQueries.strongestOpen(5)).hasSize(5);
         });
         AlertFilter searched = new AlertFilter(
                 true, Optional.empty(), "", AlertFilter.Assignee.ANYONE, "Partner", AlertFilter.Order.STRONGEST);

@@ -3,7 +3,6 @@ package com.jitrace.app.consumer.verification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.Alert;
-import com.jitrace.app.channel.alert.AlertFilter;
 import com.jitrace.app.channel.alert.AlertQueries;
 import com.jitrace.app.channel.alert.AlertRaisedEvent;
 import com.jitrace.app.channel.alert.AlertRepository;
@@ -75,7 +74,7 @@ class SimulatedCityQuarterIT {
         }
 
         AlertQueries alertQueries = APPLICATION.the(AlertQueries.class);
-        List<Alert> first = brand.as(Role.BRAND_ADMIN, () -> alertQueries.list(AlertFilter.OPEN, 0, FIRST_ALERTS));
+        List<Alert> first = brand.as(Role.BRAND_ADMIN, () -> alertQueries.strongestOpen(FIRST_ALERTS));
         List<SimulatedDealers.Diversion> missed = market.diversions.stream()
                 .filter(diversion ->
                         first.stream().noneMatch(alert -> shows(alert, diversion) && !alert.withholdsPartner()))

@@ -3,7 +3,6 @@ package com.jitrace.app.consumer.verification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.Alert;
-import com.jitrace.app.channel.alert.AlertFilter;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertQueries;
@@ -73,7 +72,7 @@ class SimulatedQuarterIT {
                 .forEach(this::live);
 
         List<Alert> open = brand.as(
-                Role.BRAND_ADMIN, () -> APPLICATION.the(AlertQueries.class).list(AlertFilter.OPEN, 0, FIRST_ALERTS));
+                Role.BRAND_ADMIN, () -> APPLICATION.the(AlertQueries.class).strongestOpen(FIRST_ALERTS));
         List<SimulatedMarket.Trouble> missed = market.troubles.stream()
                 .filter(trouble -> open.stream().noneMatch(alert -> shows(alert, trouble)))
                 .toList();

@@ -21,7 +21,7 @@ class CodeOrderServiceTest {
         CodeOrderService.Order order = WINERY.as(Role.BRAND_ADMIN, () -> codeOrderService.order(product, 500));
         assertThat(order).isInstanceOf(CodeOrderService.Ordered.class);
         APPLICATION.settle();
-        assertThat(WINERY.as(Role.BRAND_ADMIN, () -> codeOrderService.all(0)))
+        assertThat(WINERY.as(Role.BRAND_ADMIN, codeOrderService::newest))
                 .singleElement()
                 .satisfies(batch -> assertThat(batch.count()).isEqualTo(500));
         assertThat(WINERY.as(Role.BRAND_ADMIN, codeOrderService::left)).isEqualTo(LICENSED - 500);

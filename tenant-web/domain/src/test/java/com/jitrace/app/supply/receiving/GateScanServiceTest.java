@@ -11,6 +11,7 @@ import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.approval.ApprovalService;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.GateVerdictKind;
@@ -49,7 +50,13 @@ class GateScanServiceTest {
     }
 
     private static WaitingPartQueries.WaitingPart lying(String label) {
-        return WORKS.clerk(WaitingPartQueries.class, waitingPartQueries -> waitingPartQueries.page(1)).stream()
+        return WORKS
+                .clerk(
+                        WaitingPartQueries.class,
+                        waitingPartQueries -> waitingPartQueries
+                                .page(ListQuery.FIRST_PAGE.upTo(WaitingPartQueries.ROWS_MAX))
+                                .rows())
+                .stream()
                 .filter(one -> one.label().equals(label))
                 .findFirst()
                 .orElseThrow();
@@ -147,11 +154,19 @@ class GateScanServiceTest {
         String label = works.pack(0, 1, 2).getFirst();
         works.ship(0, 1);
         works.scan(works.gate(SamplingPlan.NOTHING), label);
-        String unit = works.clerk(WaitingPartQueries.class, waitingPartQueries -> waitingPartQueries.page(1))
+        String unit = works.clerk(
+                        WaitingPartQueries.class,
+                        waitingPartQueries -> waitingPartQueries
+                                .page(ListQuery.FIRST_PAGE.upTo(WaitingPartQueries.ROWS_MAX))
+                                .rows())
                 .getFirst()
                 .goods();
         works.clerk(GateClearingService.class, gateClearingService -> gateClearingService.open(unit));
-        String part = works.clerk(WaitingPartQueries.class, waitingPartQueries -> waitingPartQueries.page(1))
+        String part = works.clerk(
+                        WaitingPartQueries.class,
+                        waitingPartQueries -> waitingPartQueries
+                                .page(ListQuery.FIRST_PAGE.upTo(WaitingPartQueries.ROWS_MAX))
+                                .rows())
                 .getFirst()
                 .letInBy();
         GateOverrideService.Asking accepted = works.clerk(
@@ -272,9 +287,12 @@ class GateScanServiceTest {
         WORKS.admin(
                 PartHoldService.class,
                 partHoldService -> partHoldService.lift(
-                        partHoldService.everOn("", WORKS.ref, 60).getFirst().id(), "unharmed"));
-        List<WaitingPartQueries.WaitingPart> left =
-                WORKS.clerk(WaitingPartQueries.class, waitingPartQueries -> waitingPartQueries.page(1));
+                        partHoldService.everOn("", WORKS.ref, 60).getFirst().getId(), "unharmed"));
+        List<WaitingPartQueries.WaitingPart> left = WORKS.clerk(
+                WaitingPartQueries.class,
+                waitingPartQueries -> waitingPartQueries
+                        .page(ListQuery.FIRST_PAGE.upTo(WaitingPartQueries.ROWS_MAX))
+                        .rows());
         assertThat(left)
                 .extracting(WaitingPartQueries.WaitingPart::label)
                 .doesNotContain(WORKS.code(60), WORKS.code(61));

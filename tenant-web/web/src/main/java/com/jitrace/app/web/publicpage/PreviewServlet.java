@@ -119,7 +119,7 @@ public class PreviewServlet extends HttpServlet {
     }
 
     private Optional<IssuedItem> anyItem(Product product) {
-        return codeOrderService.all(0).stream()
+        return codeOrderService.newest().stream()
                 .filter(batch -> batch.productId().equals(product.id()))
                 .map(CodeBatch::ref)
                 .flatMap(ref -> codeLookup.findBatch(ref).stream())

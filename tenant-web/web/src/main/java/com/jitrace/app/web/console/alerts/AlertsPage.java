@@ -112,7 +112,7 @@ public class AlertsPage {
     /** The strongest open alerts. */
     public List<AlertLine> first() {
         if (first == null) {
-            first = alertQueries.list(AlertFilter.OPEN, 0, ON_OVERVIEW_MAX).stream()
+            first = alertQueries.strongestOpen(ON_OVERVIEW_MAX).stream()
                     .map(this::line)
                     .toList();
         }

@@ -52,7 +52,7 @@ public class PartHoldsBean {
     public String chosen() {
         String row = pageAddress.text("row");
         return holds().stream()
-                .filter(one -> one.id().equals(row))
+                .filter(one -> one.getId().equals(row))
                 .map(this::name)
                 .findFirst()
                 .orElse("");

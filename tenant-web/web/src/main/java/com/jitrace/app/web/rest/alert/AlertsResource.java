@@ -5,6 +5,7 @@ import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
@@ -61,7 +62,9 @@ public class AlertsResource {
                 open ? AlertFilter.Order.STRONGEST : AlertFilter.Order.NEWEST);
         return slice.list(
                 AlertQueries.ROWS_MAX,
-                offset -> alertQueries.list(filter, offset, AlertQueries.ROWS_MAX),
+                offset -> alertQueries
+                        .page(filter, new ListQuery("", "", false, 1, AlertQueries.ROWS_MAX, offset))
+                        .rows(),
                 alert -> AlertResponse.of(alert, Texts.in(language.chosen())));
     }
 

@@ -4,9 +4,11 @@ import com.jitrace.app.goods.code.CodeBatch;
 import com.jitrace.app.goods.code.CodeCancellationService;
 import com.jitrace.app.goods.code.CodeExportService;
 import com.jitrace.app.goods.code.CodeOrderService;
+import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
@@ -96,6 +98,9 @@ public class BatchesResource {
     private CodeOrderService codeOrderService;
 
     @Inject
+    private ProductListQueries productListQueries;
+
+    @Inject
     private CodeExportService codeExportService;
 
     @Inject
@@ -109,7 +114,12 @@ public class BatchesResource {
             @Parameter(description = "Only those of the product with this id") @QueryParam("product") @DefaultValue("")
                     String product,
             @BeanParam PageParameters slice) {
-        return slice.list(CodeOrderService.ROWS_MAX, offset -> codeOrderService.all(product, offset), BatchAnswer::of);
+        return slice.list(
+                CodeOrderService.ROWS_MAX,
+                offset -> productListQueries
+                        .orders(product, new ListQuery("", "", false, 1, CodeOrderService.ROWS_MAX, offset))
+                        .rows(),
+                BatchAnswer::of);
     }
 
     @POST

@@ -81,7 +81,7 @@ public class HoldsResource {
         static HoldAnswer of(PartHold hold) {
             PartHold.Target target = hold.target();
             return new HoldAnswer(
-                    hold.id(),
+                    hold.getId(),
                     target.scope(),
                     target.target(),
                     target.first(),

@@ -3,6 +3,7 @@ package com.jitrace.app.web.rest.gate;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.supply.receiving.GateClearingService;
 import com.jitrace.app.supply.receiving.WaitingPartQueries;
 import com.jitrace.app.web.rest.PageParameters;
@@ -107,9 +108,14 @@ public class QuarantinedGoodsResource {
                     "FIELD_FORM", "The parameter \"page\" must be a whole number from 1 to 999999.");
         }
         int number = Integer.parseInt(page);
-        List<QuarantinedGoods> rows = waitingPartQueries.page(number).stream()
-                .map(QuarantinedGoods::of)
-                .toList();
+        int skipped = (number - 1) * WaitingPartQueries.ROWS_MAX;
+        List<QuarantinedGoods> rows =
+                waitingPartQueries
+                        .page(new ListQuery("", "", false, 1, WaitingPartQueries.ROWS_MAX, skipped))
+                        .rows()
+                        .stream()
+                        .map(QuarantinedGoods::of)
+                        .toList();
         Response.ResponseBuilder answer = Response.ok(rows);
         return (rows.size() < WaitingPartQueries.ROWS_MAX
                         ? answer
