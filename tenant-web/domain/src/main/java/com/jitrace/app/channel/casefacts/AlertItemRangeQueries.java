@@ -7,7 +7,7 @@ import com.jitrace.app.consumer.scananalysis.DiversionDestinationQueries;
 import com.jitrace.app.consumer.scananalysis.SightingRepository;
 import com.jitrace.app.goods.arrival.DeliveryStateQueries;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
-import com.jitrace.app.goods.transport.TransportRepository;
+import com.jitrace.app.goods.transport.TransportItemRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ForeignReturnQueries;
 import com.jitrace.app.sync.readmodel.PartnerStockQueries;
@@ -64,7 +64,7 @@ class AlertItemRangeQueries {
                         finding.partner(),
                         goods.ref());
             case FOREIGN_RETURN -> ForeignReturnQueries.of(finding.partner(), goods.ref());
-            case IMPLAUSIBLE_WAY -> TransportRepository.goodsOf(finding.subject());
+            case IMPLAUSIBLE_WAY -> TransportItemRepository.goodsOf(finding.subject());
             case NOT_ARRIVED ->
                 Sql.of(
                         "SELECT ref, first_index, last_index, '' AS places, receiver AS holder FROM delivery_report"

@@ -2,53 +2,32 @@ package com.jitrace.app.channel.question;
 
 import com.jitrace.app.channel.casefacts.CaseItemGroup;
 import com.jitrace.app.channel.casefacts.CheckPlace;
+import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.ItemNumberRange;
-import jakarta.enterprise.context.Dependent;
-import jakarta.inject.Inject;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.hibernate.Session;
+import org.hibernate.annotations.processing.HQL;
+import org.hibernate.query.SelectionQuery;
 
-/** The questions in a brand's or a partner's database, in the caller's transaction. */
-@Dependent
-class CaseQuestionRepository {
+/** The questions in a brand's or a partner's database, with their items. */
+interface CaseQuestionRepository {
     /** @param account the case's assignee, or else who asked */
     record Asker(long alert, String account, String partner) {}
 
-    /** Stands for the alert in the partner's copy, which does not tell of the brand's cases. */
-    static final long RECEIVED = 0;
+    Session session();
 
-    private final Session session;
-
-    @Inject
-    CaseQuestionRepository(Session session) {
-        this.session = session;
-    }
-
-    void add(PartnerCaseQuestion question, long alert, String askedBy) {
-        PartnerCaseQuestion.AskedGoods goods = question.goods();
-        Sql.of(
-                        "INSERT INTO case_question (id, alert_id, asked_by, party, brand_name, product_name, lot, items, words, asked_at) VALUES (?)",
-                        List.of(
-                                question.id(),
-                                alert,
-                                askedBy,
-                                question.party(),
-                                question.brand(),
-                                goods.product(),
-                                goods.lot(),
-                                goods.items(),
-                                question.words(),
-                                question.askedAt()))
-                .execute(session);
-        for (CaseItemGroup line : goods.lines()) {
+    default void add(CaseQuestion question, List<CaseItemGroup> lines) {
+        session().persist(question);
+        for (CaseItemGroup line : lines) {
             Sql.of(
                             "INSERT INTO case_question_item (question_id, ref, first_index, last_index, case_number, pallet_number, shipped_at, places, areas) VALUES (?)"
                                     + " ON DUPLICATE KEY UPDATE ref = ref",
                             List.of(
-                                    question.id(),
+                                    question.getId(),
                                     line.items().ref(),
                                     line.items().first(),
                                     line.items().last(),
@@ -57,44 +36,54 @@ class CaseQuestionRepository {
                                     line.shipment().at(),
                                     CheckPlace.write(CheckPlace.regions(line.places())),
                                     CheckPlace.write(line.places())))
-                    .execute(session);
+                    .execute(session());
         }
     }
 
-    Optional<PartnerCaseQuestion> find(String id) {
-        return where(Sql.of("id = ?", id)).stream().findFirst();
+    /** For a question that exists. */
+    default CaseQuestion lock(String id) {
+        return RowLocks.lock(session(), CaseQuestion.class, id).orElseThrow();
     }
 
-    /** @param condition with order and limit */
-    private List<PartnerCaseQuestion> where(Sql condition) {
-        return Sql.of("SELECT * FROM case_question WHERE ?", condition)
-                .list(
-                        session,
-                        row -> new PartnerCaseQuestion(
-                                row.getString("id"),
-                                row.getString("party"),
-                                row.getString("brand_name"),
-                                new PartnerCaseQuestion.AskedGoods(
-                                        row.getString("product_name"),
-                                        row.getString("lot"),
-                                        row.getInt("items"),
-                                        lines(row.getString("id"))),
-                                row.getString("words"),
-                                row.getLong("asked_at"),
-                                row.getString("answer"),
-                                row.getLong("answered_at")));
+    @HQL("from CaseQuestion where id = :id")
+    Optional<CaseQuestion> byId(String id);
+
+    default Optional<PartnerCaseQuestion> find(String id) {
+        return byId(id).map(this::withLines);
     }
 
-    /** Locks the question; false when it has an answer already. */
-    boolean answer(String id, String words, long at) {
-        boolean open = !Sql.of("SELECT id FROM case_question WHERE id = ? AND answered_at = 0 FOR UPDATE", id)
-                .texts(session)
-                .isEmpty();
-        if (open) {
-            Sql.of("UPDATE case_question SET answer = ?, answered_at = ? WHERE id = ?", words, at, id)
-                    .execute(session);
-        }
-        return open;
+    /** The stored id of a received question, for an id that a user has typed. */
+    default Optional<String> findReceivedId(String typed) {
+        return idOfAlert(Sql.ascii(typed), CaseQuestion.RECEIVED);
+    }
+
+    @HQL("select id from CaseQuestion where id = :id and alertId = :alert")
+    Optional<String> idOfAlert(String id, long alert);
+
+    /** The open ones, then the answered ones, each newest first. */
+    default List<PartnerCaseQuestion> received(int rowsMax, int offset) {
+        return openFirst(CaseQuestion.RECEIVED, Instant.EPOCH)
+                .setFirstResult(offset)
+                .setMaxResults(rowsMax)
+                .list()
+                .stream()
+                .map(this::withLines)
+                .toList();
+    }
+
+    @HQL(
+            "from CaseQuestion where alertId = :alert order by case when answeredAt = :never then 0 else 1 end, askedAt desc, id")
+    SelectionQuery<CaseQuestion> openFirst(long alert, Instant never);
+
+    default boolean hasUnanswered(long alert) {
+        return countAnsweredAt(alert, Instant.EPOCH) > 0;
+    }
+
+    @HQL("select count(*) from CaseQuestion where alertId = :alert and answeredAt = :time")
+    long countAnsweredAt(long alert, Instant time);
+
+    private PartnerCaseQuestion withLines(CaseQuestion question) {
+        return question.withLines(lines(question.getId()));
     }
 
     private List<CaseItemGroup> lines(String id) {
@@ -102,7 +91,7 @@ class CaseQuestionRepository {
                         "SELECT ref, first_index, last_index, case_number, pallet_number, shipped_at, IF(areas = '', places, areas) AS finest_places FROM case_question_item WHERE question_id = ? ORDER BY ref, first_index",
                         id)
                 .list(
-                        session,
+                        session(),
                         row -> new CaseItemGroup(
                                 new ItemNumberRange(
                                         row.getString("ref"), row.getInt("first_index"), row.getInt("last_index")),
@@ -113,38 +102,19 @@ class CaseQuestionRepository {
                                 ""));
     }
 
-    List<PartnerCaseQuestion> received(int rowsMax, int offset) {
-        return where(Sql.of(
-                "alert_id = ? ORDER BY answered_at > 0, asked_at DESC, id LIMIT ? OFFSET ?",
-                RECEIVED,
-                rowsMax,
-                offset));
-    }
-
-    Map<String, Long> unansweredByBrand() {
+    default Map<String, Long> unansweredByBrand() {
         return Sql.of(
                         "SELECT brand_name, COUNT(*) FROM case_question WHERE alert_id = ? AND answered_at = 0 GROUP BY brand_name",
-                        RECEIVED)
-                .sums(session);
+                        CaseQuestion.RECEIVED)
+                .sums(session());
     }
 
-    Optional<PartnerCaseQuestion> findReceived(String id) {
-        return where(Sql.of("id = ? AND alert_id = ?", Sql.ascii(id), RECEIVED)).stream()
-                .findFirst();
-    }
-
-    boolean hasUnanswered(long alert) {
-        return Sql.of("SELECT COUNT(*) FROM case_question WHERE alert_id = ? AND answered_at = 0", alert)
-                        .number(session)
-                > 0;
-    }
-
-    List<Asker> askers(String id, String party) {
+    default List<Asker> askers(String id, String party) {
         return Sql.of(
                         "SELECT a.id, IF(a.assignee = '', q.asked_by, a.assignee) AS account, p.name FROM case_question q JOIN alert a ON a.id = q.alert_id"
                                 + " JOIN partner p ON p.party_id = q.party WHERE q.id = ? AND q.party = ?",
                         id,
                         party)
-                .list(session, row -> new Asker(row.getLong("id"), row.getString("account"), row.getString("name")));
+                .list(session(), row -> new Asker(row.getLong("id"), row.getString("account"), row.getString("name")));
     }
 }

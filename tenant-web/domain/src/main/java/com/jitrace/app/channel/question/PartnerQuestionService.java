@@ -93,7 +93,9 @@ public class PartnerQuestionService {
                     "",
                     0);
             alertRepository.namePartner(id);
-            caseQuestionRepository.add(question, id, who.accountId());
+            caseQuestionRepository.add(
+                    CaseQuestion.asked(question, id, who.accountId()),
+                    question.goods().lines());
             caseLogRepository.add(
                     id,
                     new CaseTimelineEntry(

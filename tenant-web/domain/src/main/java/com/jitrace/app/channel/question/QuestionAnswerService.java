@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,15 +44,17 @@ public class QuestionAnswerService {
     /** A question is answered once. */
     public CaseStepResult answer(String id, String words) {
         return unitOfWork.inTransaction(() -> {
-            Optional<PartnerCaseQuestion> question = caseQuestionRepository.findReceived(id);
+            Optional<String> question = caseQuestionRepository.findReceivedId(id);
             if (question.isEmpty()) {
                 return CaseStepResult.NOT_FOUND;
             } else if (!CaseTimelineEntry.areWords(words)) {
                 return CaseStepResult.WORDS;
-            } else if (!caseQuestionRepository.answer(id, words.strip(), unitOfWork.now())) {
+            } else if (!caseQuestionRepository
+                    .lock(question.get())
+                    .answer(words.strip(), Instant.ofEpochMilli(unitOfWork.now()))) {
                 return CaseStepResult.ALREADY_ANSWERED;
             }
-            eventPublisher.publish(new BrandAnsweredEvent(question.get().id()));
+            eventPublisher.publish(new BrandAnsweredEvent(question.get()));
             return CaseStepResult.DONE;
         });
     }

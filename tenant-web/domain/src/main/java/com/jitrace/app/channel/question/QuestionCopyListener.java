@@ -13,6 +13,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -76,8 +77,9 @@ class QuestionCopyListener implements DomainEventListener {
 
     private void deliver(OrganisationId partner, PartnerCaseQuestion question, StoredEvent event) {
         databases.inTransaction(partner, () -> {
-            if (caseQuestionRepository.find(question.id()).isEmpty()) {
-                caseQuestionRepository.add(question, CaseQuestionRepository.RECEIVED, "");
+            if (caseQuestionRepository.byId(question.id()).isEmpty()) {
+                caseQuestionRepository.add(
+                        CaseQuestion.received(question), question.goods().lines());
             }
             return true;
         });
@@ -94,7 +96,9 @@ class QuestionCopyListener implements DomainEventListener {
                     List<CaseQuestionRepository.Asker> askers =
                             caseQuestionRepository.askers(question.id(), question.party());
                     for (CaseQuestionRepository.Asker asker : askers) {
-                        if (caseQuestionRepository.answer(question.id(), question.answer(), question.answeredAt())) {
+                        if (caseQuestionRepository
+                                .lock(question.id())
+                                .answer(question.answer(), Instant.ofEpochMilli(question.answeredAt()))) {
                             caseLogRepository.add(
                                     asker.alert(),
                                     new CaseTimelineEntry(

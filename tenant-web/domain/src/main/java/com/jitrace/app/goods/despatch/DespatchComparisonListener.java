@@ -33,8 +33,7 @@ class DespatchComparisonListener implements DomainEventListener {
             Map<String, String> entries, List<ItemEvent> shipments, List<ItemEvent> later, boolean begun) {}
 
     /** @param recorded counted pieces that have come by any shipment */
-    private record ReceiverSide(
-            DespatchRepository.Count count, List<ItemEvent> later, ItemSet recorded, ItemSet settled) {}
+    private record ReceiverSide(DespatchEntity.Count count, List<ItemEvent> later, ItemSet recorded, ItemSet settled) {}
 
     private record Comparison(
             Despatch despatch,
@@ -95,7 +94,8 @@ class DespatchComparisonListener implements DomainEventListener {
                                 .inTransaction(organisation, () -> senderSide(despatch.id()))
                                 .ifPresent(sent -> {
                                     Comparison comparison = compare(despatch, sent, partner);
-                                    databases.inTransaction(organisation, () -> store(comparison, true));
+                                    databases.inTransaction(
+                                            organisation, () -> store(open(despatch, true), comparison));
                                     if (!partner.organisation().equals(organisation)) {
                                         databases.inTransaction(partner.organisation(), () -> copy(comparison));
                                     }
@@ -130,7 +130,10 @@ class DespatchComparisonListener implements DomainEventListener {
     private ReceiverSide receiverSide(OrganisationId receiver, Despatch despatch, SenderSide sent) {
         List<String> parties = organisationDirectory.partyIds(receiver);
         return databases.inTransaction(receiver, () -> {
-            DespatchRepository.Count count = despatchRepository.count(despatch.id());
+            DespatchEntity.Count count = despatchRepository
+                    .lock(despatch.id())
+                    .map(DespatchEntity::count)
+                    .orElse(DespatchEntity.Count.NONE);
 
             return new ReceiverSide(
                     count,
@@ -143,7 +146,7 @@ class DespatchComparisonListener implements DomainEventListener {
 
     private Comparison compare(Despatch despatch, SenderSide sent, Party receiver) {
         ReceiverSide received = receiverSide(receiver.organisation(), despatch, sent);
-        DespatchRepository.Count count = received.count();
+        DespatchEntity.Count count = received.count();
         DespatchGoodsState goods = DespatchGoodsState.of(
                 sent.entries().keySet(),
                 Stream.of(sent.shipments(), sent.later(), received.later())
@@ -186,23 +189,26 @@ class DespatchComparisonListener implements DomainEventListener {
         if (despatchRepository.find(despatch.id()).isEmpty()) {
             eventPublisher.publish(new DespatchAnnouncedEvent(despatch.id(), despatch.name(), despatch.sender()));
         }
-        boolean changed = store(comparison, false);
-        despatchRepository.setAdvice(despatch.id(), despatch.orders(), despatch.lines());
+        DespatchEntity locked = open(despatch, false);
+        boolean changed = store(locked, comparison);
+        locked.replaceOrders(despatch.orders());
+        locked.announce(despatch.lines());
         despatchRepository.addEntries(despatch.id(), comparison.entries());
         return changed;
     }
 
-    /** Returns whether the differences have changed. */
-    private boolean store(Comparison comparison, boolean atSender) {
-        Despatch despatch = comparison.despatch();
-
-        Despatch before = despatchRepository.open(
+    private DespatchEntity open(Despatch despatch, boolean atSender) {
+        return despatchRepository.open(
                 despatch.id(), atSender, despatch.sender(), despatch.receiver(), despatch.number(), clock.millis());
-        despatchRepository.setShipped(despatch.id(), comparison.shipped(), comparison.countedAt());
-        if (before.differences().equals(comparison.differences())) {
+    }
+
+    /** Returns whether the differences have changed. */
+    private boolean store(DespatchEntity locked, Comparison comparison) {
+        Despatch despatch = comparison.despatch();
+        Despatch before = locked.snapshot();
+        if (!locked.compared(comparison.shipped(), comparison.countedAt(), comparison.differences())) {
             return false;
         }
-        despatchRepository.setDifferences(despatch.id(), comparison.differences());
         eventPublisher.publish(new DespatchComparedEvent(
                 despatch.id(),
                 despatch.name(),

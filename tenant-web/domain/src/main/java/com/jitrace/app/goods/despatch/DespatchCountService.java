@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -52,35 +53,30 @@ public class DespatchCountService {
      * @param unidentified the number of items that are not known by their codes; a repeated count does not double it
      */
     public void add(String despatch, ItemSet came, ItemSet missing, int unidentified) {
-        DespatchRepository.Count before = despatchRepository.count(despatch);
-        store(
-                despatch,
-                new DespatchRepository.Count(
-                        before.pieces().or(came).without(missing),
-                        Math.max(before.unidentified(), unidentified),
-                        before.at() > 0
-                                ? before.height()
-                                : readModelQueries.cursor().height(),
-                        unitOfWork.now()));
+        despatchRepository
+                .lock(despatch)
+                .ifPresent(locked -> locked.addCount(
+                        came,
+                        missing,
+                        unidentified,
+                        () -> readModelQueries.cursor().height(),
+                        Instant.ofEpochMilli(unitOfWork.now())));
+        compareAgain(despatch);
     }
 
     /** Takes the goods that were not shipped out of the count: they went back, or were scanned by mistake. False without such a despatch. */
     public boolean removeSurplus(String id) {
         return unitOfWork.inTransaction(() -> {
-            Optional<Despatch> found = despatchRepository.lock(id).filter(despatch -> !despatch.byUs());
+            Optional<DespatchEntity> found = despatchRepository.lock(id).filter(despatch -> !despatch.isByUs());
             found.ifPresent(despatch -> {
-                DespatchRepository.Count count = despatchRepository.count(id);
-                store(
-                        despatch.id(),
-                        new DespatchRepository.Count(
-                                count.pieces().and(ItemSet.of(despatch.shipped())), 0, count.height(), count.at()));
+                despatch.removeSurplus();
+                compareAgain(despatch.getId());
             });
             return found.isPresent();
         });
     }
 
-    private void store(String despatch, DespatchRepository.Count count) {
-        despatchRepository.setCount(despatch, count);
+    private void compareAgain(String despatch) {
         eventPublisher.publish(new DespatchChangedEvent(despatch, unitOfWork.newId()));
     }
 }

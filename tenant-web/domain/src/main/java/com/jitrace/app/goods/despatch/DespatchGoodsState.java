@@ -21,7 +21,7 @@ record DespatchGoodsState(ItemSet shipped, ItemSet accounted) {
      * @param entries the shipments of the despatch
      * @param steps these and the later steps of their items; one that both sides know may come twice
      */
-    static DespatchGoodsState of(Set<String> entries, List<ItemEvent> steps, DespatchRepository.Count count) {
+    static DespatchGoodsState of(Set<String> entries, List<ItemEvent> steps, DespatchEntity.Count count) {
         Set<String> senders = new HashSet<>();
         ItemSet shipped = ItemSet.NONE;
         ItemSet underWay = ItemSet.NONE;
@@ -51,7 +51,7 @@ record DespatchGoodsState(ItemSet shipped, ItemSet accounted) {
     }
 
     /** A counted case is received as a whole, so its receipt says nothing of the pieces that were not in it. */
-    private static boolean showsArrival(ItemEvent receipt, ItemSet named, DespatchRepository.Count count) {
+    private static boolean showsArrival(ItemEvent receipt, ItemSet named, DespatchEntity.Count count) {
         return receipt.height() > count.height()
                 && (receipt.viaUnit().isEmpty() || named.and(count.pieces()).isEmpty());
     }

@@ -34,23 +34,18 @@ public class DespatchQueries {
         this.despatchRepository = despatchRepository;
     }
 
-    /**
-     * Those that differ, then the others, each with the latest change first.
-     *
-     * @param number a part of a despatch or order number, or ""
-     */
-    public List<Despatch> list(String number, boolean onlyDiffering, int offset) {
-        String like = Sql.containing(number.strip());
-        Sql wanted = Sql.of(onlyDiffering ? "differs = TRUE" : "TRUE")
-                .andIf(!number.isBlank(), "number LIKE ? OR orders LIKE ?", like, like);
-        return unitOfWork.inTransaction(() -> despatchRepository.where(Sql.of(
-                "? ORDER BY differs DESC, changed_at DESC, id DESC LIMIT ? OFFSET ?", wanted, ROWS_MAX, offset)));
+    /** Those that differ, the latest change first. */
+    public List<Despatch> differing(int rowsMax) {
+        return unitOfWork.inTransaction(() -> despatchRepository.differing().setMaxResults(rowsMax).list().stream()
+                .map(DespatchEntity::snapshot)
+                .toList());
     }
 
     public Optional<Despatch> find(String id) {
         return unitOfWork.inTransaction(() -> despatchRepository.find(id));
     }
 
+    /** Those that differ, then the others, each with the latest change first. The text is a part of a despatch or order number. */
     public ListRows<Despatch> page(ListQuery query) {
         SqlList list = new SqlList(
                         "id",
@@ -61,6 +56,6 @@ public class DespatchQueries {
                 .sortable("when", "created_at");
         return unitOfWork
                 .inTransaction(() -> list.keys(session, query))
-                .load(ids -> unitOfWork.inTransaction(() -> despatchRepository.where(SqlList.inOrder("id", ids))));
+                .load(ids -> unitOfWork.inTransaction(() -> despatchRepository.findAll(ids)));
     }
 }

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Writes down under which numbers goods are shipped, in the transaction of the shipment. */
 @ApplicationScoped
@@ -115,33 +114,32 @@ public class DespatchRecorder {
 
     /** Stores an advice without goods; unlike that of a shipment, one without lines removes the earlier ones. */
     String announce(Addressed addressed) {
-        List<String> orders = store(addressed);
+        DespatchEntity despatch = store(addressed);
         if (addressed.advice().lines().isEmpty()) {
-            despatchRepository.setAdvice(addressed.id(), orders, List.of());
+            despatch.announce(List.of());
         }
         eventPublisher.publish(new DespatchChangedEvent(addressed.id(), unitOfWork.newId()));
         return addressed.id();
     }
 
-    /** Returns all order numbers of the despatch. */
-    private List<String> store(Addressed addressed) {
+    private DespatchEntity store(Addressed addressed) {
 
         DespatchAdvice advice = addressed.advice();
-        Despatch known = despatchRepository.open(
+        DespatchEntity despatch = despatchRepository.open(
                 addressed.id(),
                 true,
                 addressed.from().id(),
                 addressed.to().party(),
                 advice.despatch(),
                 unitOfWork.now());
-        List<String> orders = Stream.concat(known.orders().stream(), advice.orders().stream())
-                .distinct()
-                .toList();
+        despatch.addOrders(advice.orders());
         List<AdviceLine> lines = advice.lines().stream()
                 .map(line -> new AdviceLine(
                         Gtin.read(line.gtin()).orElseThrow().value(), LotRepository.tidy(line.lot()), line.quantity()))
                 .toList();
-        despatchRepository.setAdvice(known.id(), orders, lines.isEmpty() ? known.lines() : lines);
-        return orders;
+        if (!lines.isEmpty()) {
+            despatch.announce(lines);
+        }
+        return despatch;
     }
 }

@@ -1,8 +1,11 @@
 package com.jitrace.app.goods.despatch;
 
+import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.schema.DatabaseTable;
 import com.jitrace.app.organisation.schema.TableOwner;
 import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Produces;
 import java.time.Duration;
 import java.util.List;
 
@@ -18,5 +21,10 @@ class DespatchTables implements TableOwner {
                         .exported()
                         .deletedAfter(DESPATCH_KEPT, "changed_at", "differs = FALSE"),
                 DatabaseTable.ofOrganisation("despatch_entry").exported());
+    }
+
+    @Produces
+    static FeatureUse useOfDespatch() {
+        return new FeatureUse(Feature.DESPATCHES, "SELECT 1 FROM despatch");
     }
 }

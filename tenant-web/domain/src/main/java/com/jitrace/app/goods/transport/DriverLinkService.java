@@ -13,6 +13,7 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -71,7 +72,10 @@ public class DriverLinkService {
                     String token = found.transport().id() + found.party() + SecretTokens.random(random);
                     long until = unitOfWork.now() + VALID_MAX.toMillis();
                     return unitOfWork.inDatabaseOf(found.brand(), () -> {
-                        transportRepository.setLink(id, token, found.party(), until, maker);
+                        transportRepository
+                                .lock(found.transport().id())
+                                .orElseThrow()
+                                .giveLink(token, found.party(), Instant.ofEpochMilli(until), maker);
                         return new DriverLink(new SecretText(base.value() + "/m/#drive/" + token), until);
                     });
                 });
@@ -95,7 +99,7 @@ public class DriverLinkService {
             return Optional.empty();
         }
         String party = parts.group(2);
-        long now = unitOfWork.now();
+        Instant now = Instant.ofEpochMilli(unitOfWork.now());
 
         return visibleTransportQueries
                 .brandOf(parts.group(1))
@@ -104,7 +108,8 @@ public class DriverLinkService {
                 .flatMap(brand -> unitOfWork.inDatabaseOf(
                         brand,
                         () -> transportRepository
-                                .lockByLink(parts.group(1), token, now)
+                                .lock(parts.group(1))
+                                .filter(transport -> transport.takesPointsByLink(token, now))
                                 .map(transport ->
                                         writer.write(transport, positions, Waypoint.WaypointSource.DRIVER, party))));
     }

@@ -28,14 +28,14 @@ class OpenShipmentFinder {
     /** @param lastLeaf no step up to this one has ended any of them */
     record Found(List<OpenShipment> shipments, long lastLeaf) {}
 
-    private record Left(TransportRepository.Shipped shipped, int first, int last) {}
+    private record Left(TransportItemRepository.Shipped shipped, int first, int last) {}
 
     private final UnitOfWork unitOfWork;
     private final OrganisationDirectory organisationDirectory;
     private final Projector projector;
     private final UnitLabelRepository unitLabelRepository;
     private final DespatchRepository despatchRepository;
-    private final TransportRepository transportRepository;
+    private final TransportItemRepository transportItemRepository;
     private final PartnershipRepository partnershipRepository;
     private final ItemEventRepository itemEventRepository;
 
@@ -46,7 +46,7 @@ class OpenShipmentFinder {
             Projector projector,
             UnitLabelRepository unitLabelRepository,
             DespatchRepository despatchRepository,
-            TransportRepository transportRepository,
+            TransportItemRepository transportItemRepository,
             PartnershipRepository partnershipRepository,
             ItemEventRepository itemEventRepository) {
         this.unitOfWork = unitOfWork;
@@ -54,7 +54,7 @@ class OpenShipmentFinder {
         this.projector = projector;
         this.unitLabelRepository = unitLabelRepository;
         this.despatchRepository = despatchRepository;
-        this.transportRepository = transportRepository;
+        this.transportItemRepository = transportItemRepository;
         this.partnershipRepository = partnershipRepository;
         this.itemEventRepository = itemEventRepository;
     }
@@ -77,15 +77,15 @@ class OpenShipmentFinder {
 
     /** An item belongs to the newest of its shipments. */
     private List<Left> onTheWay(Party party, long lastLeaf) {
-        List<TransportRepository.Shipped> rows = transportRepository.shippedSince(
+        List<TransportItemRepository.Shipped> rows = transportItemRepository.shippedSince(
                 unitOfWork.now() - Transport.OPEN_MAX.toMillis(), lastLeaf, RANGES_MAX);
         Map<String, BitSet> moving = new HashMap<>();
-        transportRepository
+        transportItemRepository
                 .runsOnTheWay(rows)
                 .forEach(run -> moving.computeIfAbsent(run.ref() + run.addressee(), key -> new BitSet())
                         .set(run.firstIndex(), run.lastIndex() + 1));
         List<Left> all = new ArrayList<>();
-        for (TransportRepository.Shipped row : rows) {
+        for (TransportItemRepository.Shipped row : rows) {
             BitSet items = moving.getOrDefault(row.ref() + row.toParty(), new BitSet());
             boolean own = party.tenant().equals(party.organisation())
                     || List.of(row.author(), row.toParty()).contains(party.id());
@@ -102,7 +102,7 @@ class OpenShipmentFinder {
 
     /** Despatch numbers and labels are those that the party itself knows. */
     private List<OpenShipment> grouped(Party party, List<Left> route) {
-        TransportRepository.Shipped any = route.getFirst().shipped();
+        TransportItemRepository.Shipped any = route.getFirst().shipped();
         String sender = name(party.tenant(), any.author());
         String receiver = name(party.tenant(), any.toParty());
         return unitOfWork.readDatabaseOf(party.organisation(), () -> {

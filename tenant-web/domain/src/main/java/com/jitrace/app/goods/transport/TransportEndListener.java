@@ -12,6 +12,7 @@ import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,7 @@ class TransportEndListener implements DomainEventListener {
     private final TransportRepository transportRepository;
     private final WaypointRepository waypointRepository;
     private final ItemEventRepository itemEventRepository;
+    private final TransportItemRepository transportItemRepository;
 
     @Inject
     TransportEndListener(
@@ -44,7 +46,9 @@ class TransportEndListener implements DomainEventListener {
             Clock clock,
             TransportRepository transportRepository,
             WaypointRepository waypointRepository,
-            ItemEventRepository itemEventRepository) {
+            ItemEventRepository itemEventRepository,
+            TransportItemRepository transportItemRepository) {
+        this.transportItemRepository = transportItemRepository;
         this.databases = databases;
         this.eventPublisher = eventPublisher;
         this.clock = clock;
@@ -79,7 +83,7 @@ class TransportEndListener implements DomainEventListener {
 
     /** The open transports with items of these entries. */
     private List<String> carrying(OrganisationId organisation, List<StoredEvent> entries) {
-        return databases.readOnly(organisation, () -> transportRepository.carryingEntries(entries, clock.millis()));
+        return databases.readOnly(organisation, () -> transportItemRepository.carryingEntries(entries, clock.millis()));
     }
 
     @Override
@@ -88,23 +92,24 @@ class TransportEndListener implements DomainEventListener {
                 ? List.of(event.as(TransportChangedEvent.class).transport())
                 : carrying(organisation, List.of(event));
         touched.forEach(id -> databases.inTransaction(organisation, () -> {
-            transportRepository.lock(id).ifPresent(transport -> review(transport));
+            transportRepository.lock(id).ifPresent(this::review);
             return true;
         }));
         return Result.DONE;
     }
 
-    private void review(Transport transport) {
+    private void review(TransportEntity locked) {
+        Transport transport = locked.snapshot();
 
         Progress progress = progress(transport);
         int receiptKm = progress.firstReceipt()
                 .map(receipt -> distanceKm(transport, receipt))
                 .orElse(0);
         progress.firstReceipt()
-                .ifPresent(receipt -> transportRepository.markReceived(
-                        transport.id(), receipt.happenedAt(), receipt.region(), receiptKm));
+                .ifPresent(receipt ->
+                        locked.receive(Instant.ofEpochMilli(receipt.happenedAt()), receipt.region(), receiptKm));
         if (!progress.anyOnTheWay() || (progress.firstReceipt().isPresent() && receiptKm == 0)) {
-            transportRepository.end(transport.id(), clock.millis());
+            locked.end(Instant.ofEpochMilli(clock.millis()));
         }
         if (receiptKm != transport.receiptKm()) {
             eventPublisher.publish(new TransportJudgedEvent(
@@ -113,7 +118,7 @@ class TransportEndListener implements DomainEventListener {
     }
 
     private Progress progress(Transport transport) {
-        ItemSet left = TransportItems.pieces(transportRepository.items(transport.id()));
+        ItemSet left = TransportItems.pieces(transportItemRepository.items(transport.id()));
         List<ItemEvent> steps = left.stretches().stream()
                 .collect(Collectors.groupingBy(
                         ItemSet.Stretch::ref, Collectors.mapping(ItemSet.Stretch::span, Collectors.toList())))

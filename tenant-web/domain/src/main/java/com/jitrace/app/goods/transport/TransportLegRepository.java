@@ -24,34 +24,26 @@ class TransportLegRepository {
     /** A list is filled up to a multiple of this, so that a dossier does not tell how many transports the brand has. */
     private static final int LIST_STEP_HASHES = 32;
 
-    private record Unsealed(
-            String id, String forwarderName, String trackingNumber, int points, int sealed, String lastLeg) {}
-
     private record StoredLeg(int lastNumber, String hash, String head, String note, long leafIndex) {}
 
-    private record NewLeg(Unsealed of, String hash, CanonicalJson head) {}
+    private record NewLeg(TransportEntity of, String hash, CanonicalJson head) {}
 
     private final Session session;
-    private final TransportRepository transportRepository;
     private final WaypointRepository waypointRepository;
+    private final TransportItemRepository transportItemRepository;
 
     @Inject
     TransportLegRepository(
-            Session session, TransportRepository transportRepository, WaypointRepository waypointRepository) {
+            Session session, WaypointRepository waypointRepository, TransportItemRepository transportItemRepository) {
+        this.transportItemRepository = transportItemRepository;
         this.session = session;
-        this.transportRepository = transportRepository;
         this.waypointRepository = waypointRepository;
     }
 
     /** Puts the new points of each transport into a leg, and the legs' hashes into one list that is then due for the chain. */
-    void seal(List<String> transports, Supplier<String> salts, long now) {
-        List<NewLeg> legs = Sql.of(
-                        "SELECT * FROM transport WHERE id IN (?) AND points > sealed ORDER BY id FOR UPDATE",
-                        transports)
-                .list(session, Unsealed.class)
-                .stream()
-                .map(one -> nextLeg(one, salts.get()))
-                .toList();
+    void seal(List<TransportEntity> unsealed, Supplier<String> salts, long now) {
+        List<NewLeg> legs =
+                unsealed.stream().map(one -> nextLeg(one, salts.get())).toList();
         if (legs.isEmpty()) {
             return;
         }
@@ -73,37 +65,38 @@ class TransportLegRepository {
                 "INSERT INTO transport_leg (transport_id, last_number, hash, head, note, created_at)",
                 legs.stream()
                         .map(leg -> List.of(
-                                leg.of().id(),
-                                leg.of().points(),
+                                leg.of().getId(),
+                                leg.of().getPoints(),
                                 leg.hash(),
                                 leg.head().toString(),
                                 note,
                                 now))
                         .toList(),
                 "");
-        legs.forEach(leg -> transportRepository.markSealed(leg.of().id(), leg.hash()));
+        legs.forEach(leg -> leg.of().seal(leg.hash()));
     }
 
-    private NewLeg nextLeg(Unsealed transport, String salt) {
+    private NewLeg nextLeg(TransportEntity locked, String salt) {
+        Transport transport = locked.snapshot();
         CanonicalJson common = CanonicalJson.EMPTY
                 .with("t", "leg")
                 .with("salt", salt)
                 .with("transport", transport.id())
                 .with("forwarder", transport.forwarderName())
                 .with("trackingNumber", transport.trackingNumber());
-        CanonicalJson head = transport.sealed() > 0
-                ? common.with("previous", transport.lastLeg())
-                : common.with(
+        CanonicalJson head = locked.getLastLeg()
+                .map(previous -> common.with("previous", previous))
+                .orElseGet(() -> common.with(
                         "entries",
-                        new Json.Array(transportRepository.items(transport.id()).stream()
+                        new Json.Array(transportItemRepository.items(transport.id()).stream()
                                 .map(TransportItems::leafIndex)
                                 .distinct()
                                 .sorted()
                                 .<Json>map(Json.Whole::new)
-                                .toList()));
+                                .toList())));
         return new NewLeg(
-                transport,
-                Hash.over(document(head, transport.id(), transport.sealed(), transport.points()))
+                locked,
+                Hash.over(document(head, transport.id(), locked.getSealed(), transport.points()))
                         .hex(),
                 head);
     }

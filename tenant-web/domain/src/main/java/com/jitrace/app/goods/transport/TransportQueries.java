@@ -38,7 +38,7 @@ public class TransportQueries {
     private final UnitOfWork unitOfWork;
     private final VisibleTransportQueries visibleTransportQueries;
     private final TransportLegRepository transportLegRepository;
-    private final TransportRepository transportRepository;
+    private final TransportItemRepository transportItemRepository;
     private final WaypointRepository waypointRepository;
 
     @Inject
@@ -46,12 +46,12 @@ public class TransportQueries {
             UnitOfWork unitOfWork,
             VisibleTransportQueries visibleTransportQueries,
             TransportLegRepository transportLegRepository,
-            TransportRepository transportRepository,
+            TransportItemRepository transportItemRepository,
             WaypointRepository waypointRepository) {
         this.unitOfWork = unitOfWork;
         this.visibleTransportQueries = visibleTransportQueries;
         this.transportLegRepository = transportLegRepository;
-        this.transportRepository = transportRepository;
+        this.transportItemRepository = transportItemRepository;
         this.waypointRepository = waypointRepository;
     }
 
@@ -62,10 +62,8 @@ public class TransportQueries {
                         Sql.containing(text.strip()))
                 .andIf(onlyOpen, "ends_at > ?", unitOfWork.now());
         return visibleTransportQueries
-                .where(wanted, (int) Math.min(Integer.MAX_VALUE, (long) offset + ROWS_MAX))
-                .stream()
-                .skip(offset)
-                .toList();
+                .page(wanted, new ListQuery("", "", false, 1, ROWS_MAX, offset))
+                .rows();
     }
 
     /** Those that have carried any of these items, newest first. */
@@ -89,7 +87,7 @@ public class TransportQueries {
                                 found,
                                 found.asForwarder()
                                         ? ItemSet.NONE
-                                        : TransportItems.pieces(transportRepository.items(id)),
+                                        : TransportItems.pieces(transportItemRepository.items(id)),
                                 waypointRepository.thinned(found.transport(), DRAWN_POINTS_MAX),
                                 transportLegRepository.certifiedPoints(id))));
     }
@@ -117,7 +115,8 @@ public class TransportQueries {
                         one.transport(),
                         TransportItems.pieces(unitOfWork.readDatabaseOf(
                                 one.brand(),
-                                () -> transportRepository.items(one.transport().id())))))
+                                () -> transportItemRepository.items(
+                                        one.transport().id())))))
                 .toList();
     }
 

@@ -14,6 +14,7 @@ import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.SaveResult;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,6 +35,7 @@ public class TransportService {
     private final EventPublisher eventPublisher;
     private final SecurityLog log;
     private final TransportRepository transportRepository;
+    private final TransportItemRepository transportItemRepository;
 
     @Inject
     TransportService(
@@ -43,7 +45,9 @@ public class TransportService {
             PartnerLookup partnerLookup,
             EventPublisher eventPublisher,
             SecurityLog log,
-            TransportRepository transportRepository) {
+            TransportRepository transportRepository,
+            TransportItemRepository transportItemRepository) {
+        this.transportItemRepository = transportItemRepository;
         this.log = log;
         this.unitOfWork = unitOfWork;
         this.visibleTransportQueries = visibleTransportQueries;
@@ -91,10 +95,11 @@ public class TransportService {
         OrganisationId brand = together.getFirst().brand();
         visibleTransportQueries.announce(id, brand, forwarding.partner());
         return unitOfWork.inDatabaseOf(brand, () -> {
-            if (!transportRepository.insert(id, together, opener.id(), lastLeaf, unitOfWork.now())) {
+            if (!transportItemRepository.lockUntaken(together)) {
                 return Optional.empty();
             }
-            transportRepository.setForwarding(id, forwarding);
+            transportRepository.add(new TransportEntity(id, together, forwarding, opener.id(), lastLeaf, now()));
+            transportItemRepository.add(id, together);
             // of a new transport, only the higher speed is logged
             changes(
                             id,
@@ -121,10 +126,11 @@ public class TransportService {
         requireRight(found, found.transport(), wanted);
         visibleTransportQueries.announce(id, found.brand(), wanted.partner());
         return unitOfWork.inDatabaseOf(found.brand(), () -> {
-            Transport before = transportRepository.lock(id).orElseThrow();
+            TransportEntity locked = transportRepository.lock(id).orElseThrow();
+            Transport before = locked.snapshot();
             // the opener may have changed it meanwhile
             requireRight(found, before, wanted);
-            transportRepository.setForwarding(id, wanted);
+            locked.forwardBy(wanted);
             changes(id, before.forwarding(), wanted)
                     .forEach(change -> log.recordAtBrand(
                             found.brand(), unitOfWork.user(), SecurityEvent.Kind.TRANSPORT_CHANGED, change));
@@ -166,8 +172,10 @@ public class TransportService {
             throw new AccessDeniedException("only its opener or brand ends a transport");
         }
         return visible.map(found -> unitOfWork.inDatabaseOf(found.brand(), () -> {
-                    if (transportRepository.lock(id).orElseThrow().endsAt() > unitOfWork.now()) {
-                        transportRepository.end(id, unitOfWork.now());
+                    TransportEntity locked =
+                            transportRepository.lock(found.transport().id()).orElseThrow();
+                    if (locked.isOnTheWay(now())) {
+                        locked.end(now());
                         log.recordAtBrand(found.brand(), unitOfWork.user(), SecurityEvent.Kind.TRANSPORT_ENDED, id);
                     }
                     return true;
@@ -199,6 +207,10 @@ public class TransportService {
                 .map(one -> work.apply(
                         new ForwarderDetails(one.party(), one.name(), typed.trackingNumber(), typed.byAir())))
                 .orElseGet(() -> refused("forwarder", "transport.forwarder-unknown"));
+    }
+
+    private Instant now() {
+        return Instant.ofEpochMilli(unitOfWork.now());
     }
 
     private static SaveResult refused(String field, String key, Object... arguments) {

@@ -1,8 +1,11 @@
 package com.jitrace.app.goods.transport;
 
+import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.schema.DatabaseTable;
 import com.jitrace.app.organisation.schema.TableOwner;
 import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Produces;
 import java.time.Duration;
 import java.util.List;
 
@@ -30,5 +33,10 @@ class TransportTables implements TableOwner {
                         .exported()
                         .withKey("transport_id", "number")
                         .deletedAfter(TRANSPORT_KEPT, "stored_at"));
+    }
+
+    @Produces
+    static FeatureUse useOfTransport() {
+        return new FeatureUse(Feature.TRANSPORTS, "SELECT 1 FROM transport");
     }
 }

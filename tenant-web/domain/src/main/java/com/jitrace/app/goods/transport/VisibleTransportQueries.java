@@ -64,7 +64,7 @@ public class VisibleTransportQueries {
 
     /** The newest ones that have any of these items. */
     List<VisibleTransport> carrying(ItemSet items, int rowsMax) {
-        return where(TransportRepository.carrying(items, List.of()), rowsMax);
+        return where(TransportItemRepository.carrying(items, List.of()), rowsMax);
     }
 
     /** The newest ones that carry the load and had not ended by this time. */
@@ -74,7 +74,7 @@ public class VisibleTransportQueries {
                         "ends_at >= ? AND (tracking_number IN (?) OR ?)",
                         time,
                         load.trackingNumbers(),
-                        TransportRepository.carrying(load.items(), load.units())),
+                        TransportItemRepository.carrying(load.items(), load.units())),
                 rowsMax);
     }
 

@@ -71,7 +71,7 @@ class WaypointAnchorTask implements ScheduledTask {
         for (int from = 0; from < due.size(); from += LEGS_PER_NOTE_MAX) {
             List<String> some = due.subList(from, Math.min(due.size(), from + LEGS_PER_NOTE_MAX));
             unitOfWork.inDatabaseOf(brand, () -> {
-                transportLegRepository.seal(some, unitOfWork::newId, now);
+                transportLegRepository.seal(transportRepository.lockUnsealed(some), unitOfWork::newId, now);
                 return true;
             });
         }

@@ -8,6 +8,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,23 +27,17 @@ class WaypointWriter {
     private final EventPublisher eventPublisher;
     private final Clock clock;
     private final WaypointRepository waypointRepository;
-    private final TransportRepository transportRepository;
 
     @Inject
-    WaypointWriter(
-            EventPublisher eventPublisher,
-            Clock clock,
-            WaypointRepository waypointRepository,
-            TransportRepository transportRepository) {
+    WaypointWriter(EventPublisher eventPublisher, Clock clock, WaypointRepository waypointRepository) {
         this.eventPublisher = eventPublisher;
         this.clock = clock;
         this.waypointRepository = waypointRepository;
-        this.transportRepository = transportRepository;
     }
 
-    /** @param transport locked by the caller */
     AddedWaypoints write(
-            Transport transport, List<ReportedPosition> reported, Waypoint.WaypointSource source, String party) {
+            TransportEntity locked, List<ReportedPosition> reported, Waypoint.WaypointSource source, String party) {
+        Transport transport = locked.snapshot();
         long now = clock.millis();
         SortedMap<Integer, LocalisableMessage> refused = new TreeMap<>();
         IntStream.range(0, reported.size())
@@ -78,7 +73,7 @@ class WaypointWriter {
             }
         }
         if (!added.isEmpty()) {
-            store(transport, added, now);
+            store(locked, added, now);
         }
         return new AddedWaypoints(
                 transport.trackingNumber(),
@@ -109,18 +104,17 @@ class WaypointWriter {
                 .orElse(0);
     }
 
-    private void store(Transport transport, List<Waypoint> added, long now) {
-        waypointRepository.insert(transport.id(), added);
-        Waypoint last = added.getLast();
-        int jumpKm = added.stream().mapToInt(Waypoint::jumpKm).reduce(transport.jumpKm(), Math::max);
-
-        transportRepository.setLastPosition(transport, last, jumpKm, WaypointAnchorTask.nextTime(now));
-        if (jumpKm > transport.jumpKm()) {
+    private void store(TransportEntity locked, List<Waypoint> added, long now) {
+        Transport before = locked.snapshot();
+        waypointRepository.insert(before.id(), added);
+        locked.addPoints(added, Instant.ofEpochMilli(WaypointAnchorTask.nextTime(now)));
+        Transport after = locked.snapshot();
+        if (after.jumpKm() > before.jumpKm()) {
             eventPublisher.publish(new TransportJudgedEvent(
-                    transport.id(), last.number(), jumpKm, transport.receiptKm(), !transport.isImplausible()));
+                    after.id(), after.points(), after.jumpKm(), after.receiptKm(), !before.isImplausible()));
         }
-        if (transport.receivedAt() > 0) {
-            eventPublisher.publish(new TransportChangedEvent(transport.id(), last.number()));
+        if (after.receivedAt() > 0) {
+            eventPublisher.publish(new TransportChangedEvent(after.id(), after.points()));
         }
     }
 }

@@ -68,13 +68,12 @@ class StandInShipper {
                 .map(ValidatedSteps.RefusedStep::refusal)
                 .findFirst()
                 .or(() -> movementService.record(checked, write -> {
-                    if (supplyShipmentRepository.lock(shipment)) {
+                    supplyShipmentRepository.lockAtStageOf(shipment).ifPresent(locked -> {
                         unitLabelRepository.keepAll(units.labels());
-                        supplyShipmentRepository.advance(
-                                shipment,
+                        locked.reach(
                                 SupplyShipment.SupplyStage.SHIPPING,
                                 ((RecordingResult.Waiting) write.get()).outboxIds());
-                    }
+                    });
                     return Optional.<MovementRefusal>empty();
                 }));
     }

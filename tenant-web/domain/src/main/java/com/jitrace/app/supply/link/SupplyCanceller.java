@@ -84,16 +84,18 @@ class SupplyCanceller {
                 .toList());
         List<SelectionBrandShare> sold = shares(unitOfWork
                 .inTransaction(() -> stillSold(
-                        shipment.stage() == SupplyShipment.SupplyStage.SELLING ? named.and(soldBy(shipment)) : named))
+                        shipment.getStage() == SupplyShipment.SupplyStage.SELLING
+                                ? named.and(soldBy(shipment))
+                                : named))
                 .without(returnedSinceVoiding(lines)));
         unitOfWork.inTransaction(() -> {
-            if (supplyShipmentRepository.advance(shipment, SupplyShipment.SupplyStage.FAILED, List.of())) {
-                supplyShipmentRepository.storeFailure(shipment, why);
+            supplyShipmentRepository.lockAtStageOf(shipment).ifPresent(locked -> {
+                locked.fail(why);
                 lines.forEach(line ->
                         supplyShipmentRepository.takeBack(line, line.pairs().standInsOf(any -> true), false));
                 recordReturn(shipment, sold);
-                eventPublisher.publish(new SupplyFailedEvent(shipment.id(), customer, shipment.sentBy()));
-            }
+                eventPublisher.publish(new SupplyFailedEvent(shipment.getId(), customer, shipment.getSentBy()));
+            });
             return true;
         });
     }
@@ -116,7 +118,7 @@ class SupplyCanceller {
         BitSet back = unitOfWork
                 .inTransaction(() -> inState(
                         standIns,
-                        state -> state.custodian().equals(shipment.party())
+                        state -> state.custodian().equals(shipment.getParty())
                                 && state.addressee().isEmpty()))
                 .indices(pairs.standInRef());
         back.andNot(pairs.takenBack());

@@ -36,7 +36,7 @@ public class SupplyListService {
                 .map(one -> new ListedSupply(
                         one,
                         organisationDirectory
-                                .partyById(one.party())
+                                .partyById(one.getParty())
                                 .flatMap(party -> organisationDirectory.find(party.tenant()))
                                 .orElseThrow()
                                 .name()))

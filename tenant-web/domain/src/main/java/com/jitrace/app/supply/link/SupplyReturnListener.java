@@ -79,7 +79,7 @@ class SupplyReturnListener implements DomainEventListener {
         for (SupplyShipmentRepository.SupplyLine line :
                 databases.readOnly(sender, () -> supplyShipmentRepository.ofStandIns(moved.refs()))) {
             SupplyShipment shipment = databases.readOnly(sender, () -> supplyShipmentRepository.get(line.shipment()));
-            if (shipment.party().equals(entry.author())) {
+            if (shipment.getParty().equals(entry.author())) {
                 supplySenderContext.runAs(shipment, () -> {
                     supplyCanceller.takeBack(
                             shipment, line, moved, entry.act().equals(AuthorisedAct.RECEIVE.written()));

@@ -29,7 +29,7 @@ class SupplySenderContext {
     }
 
     Party party(SupplyShipment shipment) {
-        return organisationDirectory.partyById(shipment.party()).orElseThrow();
+        return organisationDirectory.partyById(shipment.getParty()).orElseThrow();
     }
 
     <T> T runAs(SupplyShipment shipment, Supplier<T> work) {
@@ -39,9 +39,9 @@ class SupplySenderContext {
         try {
             user.actAs(
                     new SignedInUser(
-                            shipment.sentBy(),
+                            shipment.getSentBy(),
                             sender.id().value(),
-                            shipment.sentByName(),
+                            shipment.getSentByName(),
                             sender.name(),
                             Set.of(Role.SUPPLIER)),
                     UserActionChannel.ACCEPTED_JOB);

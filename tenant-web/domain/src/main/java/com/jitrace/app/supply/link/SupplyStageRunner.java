@@ -53,7 +53,7 @@ class SupplyStageRunner {
     /** False while it waits for the chain. */
     boolean advance(SupplyShipment shipment, Party supplier) {
         List<OutboxMessage> awaited = unitOfWork.readDatabaseOf(
-                shipment.stage() == SupplyStage.ISSUING ? supplier.tenant() : supplier.organisation(),
+                shipment.getStage() == SupplyStage.ISSUING ? supplier.tenant() : supplier.organisation(),
                 () -> shipment.awaitedRows().stream()
                         .flatMap(id -> outboxRepository.find(id).stream())
                         .filter(row -> row.state() != OutboxMessage.State.FINAL)
@@ -75,7 +75,7 @@ class SupplyStageRunner {
                 unitOfWork.inTransaction(() -> supplyShipmentRepository.linesOf(shipment));
         List<SuppliedItemMapping> all =
                 lines.stream().map(SupplyShipmentRepository.SupplyLine::pairs).toList();
-        return switch (shipment.stage()) {
+        return switch (shipment.getStage()) {
             case SELLING -> takenBack(all).or(() -> nameStandIns(shipment, lines));
             case DRAWING -> link(shipment, supplier, all);
             case ISSUING -> register(shipment, all);
@@ -116,10 +116,11 @@ class SupplyStageRunner {
                 .limit(lines.size())
                 .toList();
         return unitOfWork.inTransaction(() -> {
-            if (supplyShipmentRepository.advance(shipment, SupplyStage.DRAWING, List.of())) {
+            supplyShipmentRepository.lockAtStageOf(shipment).ifPresent(locked -> {
+                locked.reach(SupplyStage.DRAWING, List.of());
                 IntStream.range(0, lines.size())
                         .forEach(at -> supplyShipmentRepository.nameStandIns(lines.get(at), unused.get(at)));
-            }
+            });
             return Optional.empty();
         });
     }
@@ -135,7 +136,9 @@ class SupplyStageRunner {
     }
 
     private Optional<MovementRefusal> reach(SupplyShipment shipment, SupplyStage next, List<Long> awaited) {
-        unitOfWork.inTransaction(() -> supplyShipmentRepository.advance(shipment, next, awaited));
-        return Optional.empty();
+        return unitOfWork.inTransaction(() -> {
+            supplyShipmentRepository.lockAtStageOf(shipment).ifPresent(locked -> locked.reach(next, awaited));
+            return Optional.empty();
+        });
     }
 }

@@ -19,6 +19,7 @@ import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EventGoods;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -117,19 +118,12 @@ class SupplyStarter implements ManufacturerSupplyPort {
         supplyShipmentRepository.add(
                 new SupplyShipment(
                         unitOfWork.newId(),
-                        supply.party(),
-                        where.region(),
-                        where.city(),
-                        String.join("\n", supply.advice().orders()),
-                        supply.advice().despatch(),
-                        who.accountId(),
-                        who.displayName(),
-                        unitOfWork.now(),
+                        supply,
+                        where,
                         ItemListJoiner.count(items),
-                        SupplyShipment.SupplyStage.SELLING,
-                        SupplyShipmentRepository.written(sale),
-                        "",
-                        ""),
+                        sale,
+                        who,
+                        Instant.ofEpochMilli(unitOfWork.now())),
                 items);
         runner.wakeAfterCommit(WorkKind.SUPPLIES);
     }

@@ -83,7 +83,10 @@ class SupplyWorker implements BackgroundWork, ScheduledTask {
             return NextWorkTurn.atOnceIf(moved);
         }
         long age = unitOfWork.now()
-                - open.stream().mapToLong(SupplyShipment::sentAt).max().orElse(0);
+                - open.stream()
+                        .mapToLong(one -> one.getSentAt().toEpochMilli())
+                        .max()
+                        .orElse(0);
         return NextWorkTurn.after(
                 Duration.ofMillis(Math.clamp(age / AGE_PER_PAUSE, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX)));
     }

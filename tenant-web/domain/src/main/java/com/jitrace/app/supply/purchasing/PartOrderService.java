@@ -71,7 +71,7 @@ public class PartOrderService {
             if (find(key).isPresent()) {
                 return Outcome.NUMBER_TAKEN;
             }
-            partOrderRepository.insert(key, pieces, due, who.accountId(), work.now());
+            partOrderRepository.add(new PartOrderEntity(key, pieces, due, who.accountId(), now()));
             eventPublisher.publish(new PartOrderPlacedEvent(
                     work.newId(), key.party(), key.product(), key.number(), pieces, due.toString()));
             return Outcome.DONE;
@@ -84,7 +84,7 @@ public class PartOrderService {
             if (!isOpen(key)) {
                 return Outcome.NOT_OPEN;
             }
-            partOrderRepository.cancel(key, work.now());
+            partOrderRepository.lock(key).cancel(now());
             eventPublisher.publish(new PartOrderCancelledEvent(work.newId(), key.party(), key.product(), key.number()));
             return Outcome.DONE;
         });
@@ -102,12 +102,15 @@ public class PartOrderService {
                     if (!customer.party().equals(key.party()) || !isOpen(key)) {
                         return List.of();
                     }
-                    partOrderRepository.promise(key, day);
-                    boolean late = find(key).orElseThrow().isPromisedLate();
-                    partOrderRepository
-                            .orderedBy(key)
-                            .forEach(account -> eventPublisher.publish(new PartOrderPromisedEvent(
-                                    work.newId(), supplierName, key.number(), day.toString(), late, account)));
+                    PartOrderEntity order = partOrderRepository.lock(key);
+                    order.promise(day);
+                    eventPublisher.publish(new PartOrderPromisedEvent(
+                            work.newId(),
+                            supplierName,
+                            key.number(),
+                            day.toString(),
+                            order.isPromisedLate(),
+                            order.getOrderedBy()));
                     return List.of(Outcome.DONE);
                 })
                 .stream()
@@ -153,6 +156,10 @@ public class PartOrderService {
     }
 
     private LocalDate today() {
-        return LocalDate.ofInstant(Instant.ofEpochMilli(work.now()), ZoneOffset.UTC);
+        return LocalDate.ofInstant(now(), ZoneOffset.UTC);
+    }
+
+    private Instant now() {
+        return Instant.ofEpochMilli(work.now());
     }
 }

@@ -74,7 +74,7 @@ class DemoTierGoods {
     }
 
     boolean hasShipped() {
-        return supplyListService.list(0).getFirst().shipment().stage() == SupplyShipment.SupplyStage.SHIPPED;
+        return supplyListService.list(0).getFirst().shipment().getStage() == SupplyShipment.SupplyStage.SHIPPED;
     }
 
     void receive(OrganisationId brand, List<String> parts, DemoGoodsJourney.ChainWait done) {

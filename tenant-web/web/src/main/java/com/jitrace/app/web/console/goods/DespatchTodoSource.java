@@ -28,8 +28,7 @@ class DespatchTodoSource implements TodoSource {
         if (DespatchQueries.TRADERS.stream().noneMatch(who::has)) {
             return List.of();
         }
-        return despatchQueries.list("", true, 0).stream()
-                .limit(SHOWN_MAX)
+        return despatchQueries.differing(SHOWN_MAX).stream()
                 .map(one -> new Todo(
                         consolePageContext.say("despatch.to-mend", one.name()),
                         "/console/despatches.xhtml?id=" + one.id(),

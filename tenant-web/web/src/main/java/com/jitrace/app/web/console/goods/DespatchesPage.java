@@ -5,6 +5,7 @@ import com.jitrace.app.goods.despatch.DespatchDifference;
 import com.jitrace.app.goods.despatch.DespatchQueries;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
@@ -100,7 +101,13 @@ public class DespatchesPage {
     public String countAddress(Despatch despatch) {
         return "/console/incoming.xhtml?open=count&despatch="
                 + pageAddress.encoded(
-                        despatchQueries.list(despatch.name(), false, 0).size() == 1 ? despatch.name() : despatch.id());
+                        despatchQueries
+                                                .page(new ListQuery(
+                                                        despatch.name().strip(), "", false, 1, 1))
+                                                .total()
+                                        == 1
+                                ? despatch.name()
+                                : despatch.id());
     }
 
     public boolean hasSurplus(Despatch despatch) {

@@ -26,17 +26,18 @@ public class SupplyList {
     public List<SupplyListService.ListedSupply> unfinished() {
         if (unfinished == null) {
             unfinished = supplyListService.list(0).stream()
-                    .filter(one -> one.shipment().stage() != SupplyShipment.SupplyStage.SHIPPED)
+                    .filter(one -> one.shipment().getStage() != SupplyShipment.SupplyStage.SHIPPED)
                     .toList();
         }
         return unfinished;
     }
 
     public String state(SupplyShipment one) {
-        return switch (one.stage()) {
+        return switch (one.getStage()) {
             case FAILED ->
                 consolePageContext.say(
-                        "supply.failed", one.failureIn(consolePageContext.text().language()));
+                        "supply.failed",
+                        one.failureIn(consolePageContext.text().language()).orElse(""));
             case ISSUING -> consolePageContext.say("supply.at-customer");
             default -> consolePageContext.say("supply.under-way");
         };

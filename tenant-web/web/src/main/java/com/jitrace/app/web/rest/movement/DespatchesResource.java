@@ -7,6 +7,7 @@ import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.ResponseLanguage;
@@ -61,7 +62,15 @@ public class DespatchesResource {
             @BeanParam PageParameters slice) {
         return slice.list(
                 DespatchQueries.ROWS_MAX,
-                offset -> despatchQueries.list(Objects.requireNonNullElse(number, ""), false, offset),
+                offset -> despatchQueries
+                        .page(new ListQuery(
+                                Objects.requireNonNullElse(number, "").strip(),
+                                "",
+                                false,
+                                1,
+                                DespatchQueries.ROWS_MAX,
+                                offset))
+                        .rows(),
                 DespatchResponse::of);
     }
 

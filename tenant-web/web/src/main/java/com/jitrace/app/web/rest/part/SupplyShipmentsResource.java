@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.link.SupplyListService;
 import com.jitrace.app.supply.link.SupplyShipment;
+import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.PageParameters;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -36,13 +37,13 @@ public class SupplyShipmentsResource {
         static SupplyShipmentRow of(SupplyListService.ListedSupply listed) {
             SupplyShipment one = listed.shipment();
             return new SupplyShipmentRow(
-                    one.id(),
+                    one.getId(),
                     listed.customer(),
-                    one.itemCount(),
-                    one.despatchNumber(),
-                    one.stage(),
-                    one.failure(),
-                    one.sentAt());
+                    one.getItemCount(),
+                    one.getDespatchNumber().orElse(""),
+                    one.getStage(),
+                    one.failureIn(Language.ENGLISH).orElse(""),
+                    one.getSentAt().toEpochMilli());
         }
     }
 

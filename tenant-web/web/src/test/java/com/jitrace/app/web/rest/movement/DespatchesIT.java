@@ -2,6 +2,9 @@ package com.jitrace.app.web.rest.movement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.goods.despatch.Despatch;
+import com.jitrace.app.goods.despatch.DespatchQueries;
+import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -205,5 +208,11 @@ class DespatchesIT {
                     .containsExactly(differences);
             assertThat(despatch.getString("state")).isEqualTo(state);
         }
+        List<Despatch> toMend = BRAND.organisation.as(
+                Role.BRAND_ADMIN,
+                () -> TestApplication.running().the(DespatchQueries.class).differing(DespatchQueries.ROWS_MAX));
+        assertThat(toMend.stream().anyMatch(one -> one.number().equals(number)))
+                .as("it is among those to mend")
+                .isEqualTo(differences.length > 0);
     }
 }
