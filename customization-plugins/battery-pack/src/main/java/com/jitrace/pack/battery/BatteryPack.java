@@ -84,7 +84,7 @@ public class BatteryPack extends JarPack {
 
     @Override
     public List<Problem> checkTogether(Map<String, String> values) {
-        return PassportDuty.isIndustrial(new Values(values)) && !values.containsKey(ENERGY.id())
+        return BatteryPassportObligation.isIndustrial(new Values(values)) && !values.containsKey(ENERGY.id())
                 ? List.of(Problem.of(ENERGY.id(), "problem.energy"))
                 : List.of();
     }
@@ -96,26 +96,28 @@ public class BatteryPack extends JarPack {
 
     @Override
     public List<DocumentValue> passportDocument(String form, PassportView passport) {
-        return BatteryForms.write(form, passport);
+        return BatteryPassportFormats.write(form, passport);
     }
 
     @Override
     public List<Finding> checkStep(ProcessStep step, ItemContext item, Circumstances circumstances) {
         return joined(
                 super.checkStep(step, item, circumstances),
-                step.is(Act.RELEASE) ? new PassportDuty(item).atRelease() : new BatteryLife(item).check(step));
+                step.is(Act.RELEASE)
+                        ? new BatteryPassportObligation(item).atRelease()
+                        : new BatteryLifecycle(item).check(step));
     }
 
     @Override
     public List<Finding> reactTo(ProcessStep step, ItemContext item) {
-        return new BatteryLife(item).reactTo(step);
+        return new BatteryLifecycle(item).reactTo(step);
     }
 
     @Override
     public List<Finding> verdictReasons(ItemContext item, Circumstances circumstances) {
         return joined(
                 super.verdictReasons(item, circumstances),
-                new PassportDuty(item).isUnmet() ? List.of(Finding.warn("reason.incomplete")) : List.of());
+                new BatteryPassportObligation(item).isUnmet() ? List.of(Finding.warn("reason.incomplete")) : List.of());
     }
 
     @Override
@@ -154,7 +156,7 @@ public class BatteryPack extends JarPack {
 
     @Override
     public List<List<Phrase>> reportRows(String reportId, ProcessStep step, ItemContext item, Report.Goods goods) {
-        boolean release = PassportDuty.isRelease(step);
+        boolean release = BatteryPassportObligation.isRelease(step);
         if (!release && !REPORTED_STEPS.contains(step.name())) {
             return List.of();
         }
@@ -176,7 +178,7 @@ public class BatteryPack extends JarPack {
                         goods.count(),
                         mass,
                         step.country(),
-                        new PassportDuty(item).missing().size())
+                        new BatteryPassportObligation(item).missing().size())
                 .map(Phrase::of)
                 .toList());
     }

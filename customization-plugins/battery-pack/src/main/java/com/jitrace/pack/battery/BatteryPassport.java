@@ -272,12 +272,12 @@ final class BatteryPassport {
                     new Chapter("chapter.conformity", CONFORMITY),
                     new Chapter("chapter.repair", REPAIR),
                     new Chapter("chapter.condition", CONDITION),
-                    new Chapter("chapter.further", FurtherFields.ALL)),
+                    new Chapter("chapter.further", OptionalBatteryFields.ALL)),
             List.of(
                     new NotAbove("voltage-min", "voltage"),
                     new NotAbove("voltage", "voltage-max"),
                     new NotAbove("idle-min", "idle-max")),
-            BatteryForms.ids(),
+            BatteryPassportFormats.ids(),
             ExampleBattery.PASSPORT,
             PROPORTIONS);
 

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads SAP's delivery IDoc (DELVRY03 to DELVRY07). Goods are named by SSCC, because SAP's serial number is too short for a code. */
-final class IdocConnector extends ShippedConnector implements FileConnector {
+final class IdocConnector extends BaseConnector implements FileConnector {
     // the values of E1EDL44/VELIN
     private static final String MATERIAL = "1";
     private static final String INNER_UNIT = "3";

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Reads Odoo's finished outgoing transfers by its JSON-2 API. A reference to another record is a pair of id and name, or false. */
-final class OdooConnector extends ShippedConnector implements PollConnector {
+final class OdooConnector extends BaseConnector implements PollConnector {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -44,10 +44,10 @@ final class OdooConnector extends ShippedConnector implements PollConnector {
                 .then(transfers -> withLines(settings, transfers));
     }
 
-    private static Conversation<PollPage> withLines(Map<String, String> settings, List<JsonPart> transfers) {
+    private static Conversation<PollPage> withLines(Map<String, String> settings, List<ExternalJsonValue> transfers) {
         List<Integer> ids =
                 transfers.stream().map(transfer -> transfer.whole("id")).toList();
-        Conversation<List<JsonPart>> lines = ids.isEmpty()
+        Conversation<List<ExternalJsonValue>> lines = ids.isEmpty()
                 ? new Conversation.Done<>(List.of())
                 : search(
                         settings,
@@ -66,7 +66,7 @@ final class OdooConnector extends ShippedConnector implements PollConnector {
 
     /** The buyers' own order numbers, by the seller's. An Odoo without the Sales app has no such orders. */
     private static Conversation<Map<String, String>> customerReferences(
-            Map<String, String> settings, List<JsonPart> transfers) {
+            Map<String, String> settings, List<ExternalJsonValue> transfers) {
         List<String> origins = transfers.stream()
                 .map(transfer -> transfer.text("origin"))
                 .filter(origin -> !origin.isEmpty())
@@ -78,7 +78,7 @@ final class OdooConnector extends ShippedConnector implements PollConnector {
                         settings,
                         "stock.picking/fields_get",
                         Map.of("allfields", List.of("sale_id"), "attributes", List.of("type")))
-                .<List<JsonPart>>then(fields -> fields.has("sale_id")
+                .<List<ExternalJsonValue>>then(fields -> fields.has("sale_id")
                         ? search(
                                 settings,
                                 "sale.order",
@@ -96,12 +96,13 @@ final class OdooConnector extends ShippedConnector implements PollConnector {
                                 (one, other) -> "")));
     }
 
-    private static Conversation<List<JsonPart>> search(
+    private static Conversation<List<ExternalJsonValue>> search(
             Map<String, String> settings, String model, Map<String, ?> arguments) {
-        return call(settings, model + "/search_read", arguments).map(JsonPart::list);
+        return call(settings, model + "/search_read", arguments).map(ExternalJsonValue::list);
     }
 
-    private static Conversation<JsonPart> call(Map<String, String> settings, String method, Map<String, ?> arguments) {
+    private static Conversation<ExternalJsonValue> call(
+            Map<String, String> settings, String method, Map<String, ?> arguments) {
         return Conversation.call(
                         "/json/2/" + method,
                         Map.of(
@@ -109,11 +110,12 @@ final class OdooConnector extends ShippedConnector implements PollConnector {
                                 "bearer " + settings.get("api-key"),
                                 "X-Odoo-Database",
                                 settings.getOrDefault("database", "")),
-                        JsonPart.write(arguments))
-                .map(JsonPart::parse);
+                        ExternalJsonValue.write(arguments))
+                .map(ExternalJsonValue::parse);
     }
 
-    private static TradeDocument delivery(JsonPart transfer, List<JsonPart> lines, Map<String, String> references) {
+    private static TradeDocument delivery(
+            ExternalJsonValue transfer, List<ExternalJsonValue> lines, Map<String, String> references) {
         String reference = references.getOrDefault(transfer.text("origin"), "");
         String id = transfer.text("id");
         List<String> goods = lines.stream()
@@ -131,7 +133,7 @@ final class OdooConnector extends ShippedConnector implements PollConnector {
                 0);
     }
 
-    private static String goods(JsonPart line) {
+    private static String goods(ExternalJsonValue line) {
         String lot = line.at("lot_id").at(1).text();
         String unit = line.at("result_package_id").at(1).text();
         return unit.matches("(00)?[0-9]{18}") && !lot.matches("[0-9A-Za-z]{20}") ? unit : lot;

@@ -19,19 +19,20 @@ record ShopifyAdminApi(Map<String, String> headers) {
                 ? Conversation.call(
                                 TOKEN_PATH,
                                 Map.of("Accept", "application/json"),
-                                JsonPart.write(Map.of(
+                                ExternalJsonValue.write(Map.of(
                                         "grant_type", "client_credentials",
                                         "client_id", settings.getOrDefault("client-id", ""),
                                         "client_secret", settings.getOrDefault("client-secret", ""))))
-                        .map(answer ->
-                                JsonPart.parse(answer).required("access_token").text())
+                        .map(answer -> ExternalJsonValue.parse(answer)
+                                .required("access_token")
+                                .text())
                 : new Conversation.Done<>(settings.getOrDefault("access-token", ""));
         return token.map(value -> new ShopifyAdminApi(Map.of("X-Shopify-Access-Token", value)));
     }
 
     /** The Basic plan hides most of a buyer's address from a merchant's own app, and each hidden field is an error. */
-    Conversation<JsonPart> ask(String query, Map<String, ?> variables) {
-        return GraphQl.ask(
+    Conversation<ExternalJsonValue> ask(String query, Map<String, ?> variables) {
+        return GraphQlClient.ask(
                 PATH,
                 headers,
                 query,

@@ -19,7 +19,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /** Reads Shopify's orders from its webhooks and its Admin API, and writes the buyer's links into the order's metafield {@code jitrace.links}. */
-final class ShopifyConnector extends ShippedConnector implements HookConnector, PollConnector, ShopConnector {
+final class ShopifyConnector extends BaseConnector implements HookConnector, PollConnector, ShopConnector {
     private static final Set<String> TOPICS =
             Set.of("orders/create", "orders/paid", "orders/updated", "orders/cancelled");
     private static final String SET_LINKS = """
@@ -57,7 +57,7 @@ final class ShopifyConnector extends ShippedConnector implements HookConnector, 
 
     @Override
     public Conversation<PollPage> pollAfter(Instant since, String cursor, Map<String, String> settings) {
-        return ShopifyAdminApi.signIn(settings).then(api -> new ShopifyOrders(api).page(since, cursor));
+        return ShopifyAdminApi.signIn(settings).then(api -> new ShopifyOrderReader(api).page(since, cursor));
     }
 
     @Override
@@ -78,8 +78,8 @@ final class ShopifyConnector extends ShippedConnector implements HookConnector, 
         if (!TOPICS.contains(headers.getOrDefault("x-shopify-topic", ""))) {
             return List.of();
         }
-        JsonPart order = JsonPart.parse(new String(body, StandardCharsets.UTF_8));
-        JsonPart address = order.at("shipping_address");
+        ExternalJsonValue order = ExternalJsonValue.parse(new String(body, StandardCharsets.UTF_8));
+        ExternalJsonValue address = order.at("shipping_address");
         return List.of(new TradeDocument.Order(
                 order.required("id").text(),
                 order.text("name"),
@@ -112,6 +112,6 @@ final class ShopifyConnector extends ShippedConnector implements HookConnector, 
                 String.join("\n", links));
         return ShopifyAdminApi.signIn(settings)
                 .then(api -> api.ask(SET_LINKS, Map.of("metafields", List.of(field))))
-                .map(data -> GraphQl.withoutErrors(data.required("metafieldsSet"), "userErrors"));
+                .map(data -> GraphQlClient.withoutErrors(data.required("metafieldsSet"), "userErrors"));
     }
 }

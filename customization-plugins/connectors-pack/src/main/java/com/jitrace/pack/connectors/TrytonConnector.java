@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Reads Tryton's finished customer shipments by JSON-RPC. The number of a lot is an item's code or a unit's SSCC. */
-final class TrytonConnector extends ShippedConnector implements PollConnector {
+final class TrytonConnector extends BaseConnector implements PollConnector {
     private static final List<String> FIELDS = List.of(
             "number",
             "reference",
@@ -49,26 +49,27 @@ final class TrytonConnector extends ShippedConnector implements PollConnector {
                 .map(rows -> page(rows.list(), row -> time(row.required("write_date")), TrytonConnector::delivery));
     }
 
-    private static JsonPart withCompany(JsonPart context) {
+    private static ExternalJsonValue withCompany(ExternalJsonValue context) {
         if (!context.has("company")) {
             throw new ConnectorFault("fault.no-company");
         }
         return context;
     }
 
-    private static Conversation<JsonPart> call(Map<String, String> settings, String method, Object... parameters) {
+    private static Conversation<ExternalJsonValue> call(
+            Map<String, String> settings, String method, Object... parameters) {
         byte[] login = (settings.get("login") + ":" + settings.get("password")).getBytes(StandardCharsets.UTF_8);
         return Conversation.call(
                         "/",
                         Map.of("Authorization", "Basic " + Base64.getEncoder().encodeToString(login)),
-                        JsonPart.write(Map.of("id", 1, "method", method, "params", List.of(parameters))))
-                .map(JsonPart::parse)
+                        ExternalJsonValue.write(Map.of("id", 1, "method", method, "params", List.of(parameters))))
+                .map(ExternalJsonValue::parse)
                 .map(TrytonConnector::result);
     }
 
-    private static JsonPart result(JsonPart answer) {
+    private static ExternalJsonValue result(ExternalJsonValue answer) {
         if (answer.has("error")) {
-            JsonPart error = answer.at("error");
+            ExternalJsonValue error = answer.at("error");
             throw new ConnectorFault(
                     "fault.refused",
                     error.at(0).text() + " " + error.at(1).at(0).text());
@@ -76,8 +77,8 @@ final class TrytonConnector extends ShippedConnector implements PollConnector {
         return answer.required("result");
     }
 
-    private static TradeDocument delivery(JsonPart shipment) {
-        JsonPart customer = shipment.required("customer.");
+    private static TradeDocument delivery(ExternalJsonValue shipment) {
+        ExternalJsonValue customer = shipment.required("customer.");
         List<String> names = Stream.concat(
                         customer.required("identifiers.").list().stream().map(one -> one.text("code")),
                         Stream.of(customer.text("code"), customer.text("name")))
@@ -111,7 +112,7 @@ final class TrytonConnector extends ShippedConnector implements PollConnector {
                 0);
     }
 
-    private static Instant time(JsonPart utc) {
+    private static Instant time(ExternalJsonValue utc) {
         return LocalDateTime.of(
                         utc.whole("year"), utc.whole("month"), utc.whole("day"), utc.whole("hour"), utc.whole("minute"))
                 .toInstant(ZoneOffset.UTC);

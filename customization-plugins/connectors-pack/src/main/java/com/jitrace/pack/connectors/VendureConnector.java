@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Reads placed orders from Vendure's Admin API, and writes the buyer's links into the order's custom field {@code jitraceLinks}. */
-final class VendureConnector extends ShippedConnector implements PollConnector, ShopConnector {
+final class VendureConnector extends BaseConnector implements PollConnector, ShopConnector {
     /** Asks for the custom field too, so that a shop without it is told before the first sale. */
     private static final String ORDERS = """
             query ($since: DateTime!, $skip: Int!, $take: Int!) {
@@ -39,7 +39,7 @@ final class VendureConnector extends ShippedConnector implements PollConnector, 
 
     @Override
     public Conversation<PollPage> poll(Instant since, int offset, Map<String, String> settings) {
-        return GraphQl.ask(
+        return GraphQlClient.ask(
                         "",
                         headers(settings),
                         ORDERS,
@@ -52,7 +52,8 @@ final class VendureConnector extends ShippedConnector implements PollConnector, 
 
     @Override
     public Conversation<?> sendLinks(String orderId, List<String> links, Map<String, String> settings) {
-        return GraphQl.ask("", headers(settings), SET_LINKS, Map.of("id", orderId, "links", String.join("\n", links)))
+        return GraphQlClient.ask(
+                        "", headers(settings), SET_LINKS, Map.of("id", orderId, "links", String.join("\n", links)))
                 .map(data -> data.required("setOrderCustomFields"));
     }
 
@@ -64,8 +65,8 @@ final class VendureConnector extends ShippedConnector implements PollConnector, 
                 : Map.of("vendure-api-key", key, "vendure-token", channel);
     }
 
-    private static TradeDocument order(JsonPart order) {
-        JsonPart address = order.at("shippingAddress");
+    private static TradeDocument order(ExternalJsonValue order) {
+        ExternalJsonValue address = order.at("shippingAddress");
         return new TradeDocument.Order(
                 order.required("id").text(),
                 order.text("code"),

@@ -164,8 +164,9 @@ class ConnectorsTest {
     @Test
     void jsonThatIsTooDeepOrTooLargeIsRefused() {
         for (String json : List.of("[".repeat(1_500) + "]".repeat(1_500), "[" + "[],".repeat(600_000) + "0]")) {
-            assertThatThrownBy(() -> JsonPart.parse(json)).hasMessage("fault.large-json");
+            assertThatThrownBy(() -> ExternalJsonValue.parse(json)).hasMessage("fault.large-json");
         }
-        assertThatThrownBy(() -> JsonPart.parse("[" + "9".repeat(2_000) + "]")).hasMessage("fault.no-json");
+        assertThatThrownBy(() -> ExternalJsonValue.parse("[" + "9".repeat(2_000) + "]"))
+                .hasMessage("fault.no-json");
     }
 }

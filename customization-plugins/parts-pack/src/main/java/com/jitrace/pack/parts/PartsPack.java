@@ -80,12 +80,12 @@ public final class PartsPack extends JarPack {
 
     @Override
     public List<Report> reports() {
-        return List.of(SuspectsReport.REPORT);
+        return List.of(SuspectPartsReport.REPORT);
     }
 
     @Override
     public List<List<Phrase>> reportRows(String reportId, ProcessStep step, ItemContext item, Report.Goods goods) {
-        return SuspectsReport.rows(step, item, goods);
+        return SuspectPartsReport.rows(step, item, goods);
     }
 
     @Override

@@ -26,7 +26,9 @@ final class PharmaDisplay {
     private PharmaDisplay() {}
 
     static List<Finding> reasons(ItemContext item) {
-        return SupplyStatus.awaitsAssessment(item) ? List.of(Finding.warn("pharma.verdict.excursion")) : List.of();
+        return MedicineTemperatureStatus.awaitsAssessment(item)
+                ? List.of(Finding.warn("pharma.verdict.excursion"))
+                : List.of();
     }
 
     static List<Section> sections(ItemContext item) {

@@ -32,7 +32,7 @@ final class PharmaRules {
     static List<Finding> check(ProcessStep step, ItemContext item, List<Finding> byFile) {
         return switch (step.name()) {
             case "ship", "sell" ->
-                SupplyStatus.awaitsAssessment(item) && !JarPack.goesBack(step, item)
+                MedicineTemperatureStatus.awaitsAssessment(item) && !JarPack.goesBack(step, item)
                         ? List.of(Finding.stop("pharma.quarantined"))
                         : List.of();
             case "receive", "log" -> byFile.isEmpty() ? excursion(step, item) : List.of();
@@ -51,7 +51,7 @@ final class PharmaRules {
     }
 
     private static List<Finding> excursion(ProcessStep step, ItemContext item) {
-        return SupplyStatus.excursion(step, item).stream()
+        return MedicineTemperatureStatus.excursion(step, item).stream()
                 .map(reading -> Finding.warn("pharma.excursion", reading))
                 .toList();
     }

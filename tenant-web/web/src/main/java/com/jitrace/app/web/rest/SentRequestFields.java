@@ -3,7 +3,6 @@ package com.jitrace.app.web.rest;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.Set;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * What binding a body to its record does not show.
@@ -11,7 +10,6 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param ignored the fields that are unknown or not used, in the order of the request
  * @param nulls the fields that were sent with the JSON value null
  */
-@Schema(name = "SentFields")
 public record SentRequestFields(List<String> ignored, Set<String> nulls) {
     static final String ATTRIBUTE = "jitrace.sent-fields";
 

@@ -13,9 +13,9 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** Puts a passport's values below one place of a document. What the passport lacks is left out. */
-record FormWriter(PassportView passport, String prefix, List<DocumentValue> written) {
-    FormWriter at(String path) {
-        return new FormWriter(passport, prefix + path + ".", written);
+record PassportValueWriter(PassportView passport, String prefix, List<DocumentValue> written) {
+    PassportValueWriter at(String path) {
+        return new PassportValueWriter(passport, prefix + path + ".", written);
     }
 
     Optional<String> value(String field) {
@@ -67,7 +67,7 @@ record FormWriter(PassportView passport, String prefix, List<DocumentValue> writ
     }
 
     /** @param row gets the place and the cells of each row */
-    void table(String path, String field, BiConsumer<FormWriter, List<String>> row) {
+    void table(String path, String field, BiConsumer<PassportValueWriter, List<String>> row) {
         List<String> rows = elements(field);
         for (int i = 0; i < rows.size(); i++) {
             row.accept(

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Locale;
 
 /** Writes the flat form of the BatteryPass-Ready long list 1.3, with the names of OpenEPCIS's schema for it. */
-final class LongListForm {
+final class BatteryPassLongListWriter {
     private static final int YEAR_AND_MONTH_CHARS = 7;
 
-    private LongListForm() {}
+    private BatteryPassLongListWriter() {}
 
-    static void write(FormWriter out) {
+    static void write(PassportValueWriter out) {
         identity(out);
         conformity(out);
         materials(out);
@@ -31,7 +31,7 @@ final class LongListForm {
         };
     }
 
-    private static void identity(FormWriter out) {
+    private static void identity(PassportValueWriter out) {
         out.text("dppSchemaVersion", "1.3");
         out.text("dppStatus", status(out.passport()));
         out.text("dppGranularity", granularity(out.passport()));
@@ -51,23 +51,23 @@ final class LongListForm {
         month(out, "manufacturingDate", "made");
         month(out, "puttingIntoService", "in-service");
         month(out, "warrantyPeriod", "warranty-end");
-        out.value("category").ifPresent(id -> out.text("batteryCategory", AspectForms.category(id)));
+        out.value("category").ifPresent(id -> out.text("batteryCategory", BatteryPassAspectWriter.category(id)));
         out.quantity("hasBatteryMass", "mass");
         out.copy("batteryStatus", "status");
     }
 
-    private static void company(FormWriter out, String who) {
+    private static void company(PassportValueWriter out, String who) {
         out.copy("organizationName", who);
         out.copy("address.streetAddress", who + "-street");
         out.copy("address.postalCode", who + "-postcode");
         out.copy("address.countryCode", who + "-country");
     }
 
-    private static void month(FormWriter out, String path, String field) {
+    private static void month(PassportValueWriter out, String path, String field) {
         out.value(field).ifPresent(day -> out.text(path, day.substring(0, YEAR_AND_MONTH_CHARS)));
     }
 
-    private static void conformity(FormWriter out) {
+    private static void conformity(PassportValueWriter out) {
         Values values = out.passport().values();
         if (values.has(BatteryFields.CADMIUM) && values.has(BatteryFields.LEAD)) {
             String symbols = (values.is(BatteryFields.CADMIUM, "yes") ? "Cd " : "")
@@ -95,7 +95,7 @@ final class LongListForm {
         out.copy("informationOnBatteryCollection", "collection");
     }
 
-    private static void materials(FormWriter out) {
+    private static void materials(PassportValueWriter out) {
         out.copy("hasBatteryChemistry.shortName", "chemistry");
         out.copy("hasBatteryChemistry.clearName", "chemistry-name");
         out.copy("criticalRawMaterials", "critical-materials");
@@ -119,7 +119,7 @@ final class LongListForm {
         out.quantity("renewableContentShare", "renewable");
     }
 
-    private static void ratings(FormWriter out) {
+    private static void ratings(PassportValueWriter out) {
         out.quantity("hasRatedCapacity", "capacity");
         out.quantity("hasMinimumVoltage", "voltage-min");
         out.quantity("hasMaximumVoltage", "voltage-max");
@@ -139,7 +139,7 @@ final class LongListForm {
         out.quantity("temperatureRangeIdleStateUpperBoundary", "idle-max");
     }
 
-    private static void condition(FormWriter out) {
+    private static void condition(PassportValueWriter out) {
         out.quantity("hasRemainingCapacity", "capacity-now");
         out.quantity("hasCapacityFade", "capacity-fade");
         out.quantity("remainingUsableBatteryEnergy", "energy-now");

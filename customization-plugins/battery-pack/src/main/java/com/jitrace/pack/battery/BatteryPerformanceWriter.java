@@ -5,18 +5,18 @@ import java.math.RoundingMode;
 import java.util.Optional;
 
 /** Writes the aspect "performance and durability" of the Battery Pass data model 1.2, in that model's own spelling and units. */
-final class PerformanceAspect {
+final class BatteryPerformanceWriter {
     private static final int KILO_DIGITS = 3;
     private static final int PERCENT_DECIMALS = 2;
 
-    private PerformanceAspect() {}
+    private BatteryPerformanceWriter() {}
 
-    static void write(FormWriter out) {
+    static void write(PassportValueWriter out) {
         ratings(out.at("batteryTechicalProperties"));
         condition(out.at("batteryCondition"));
     }
 
-    private static void ratings(FormWriter out) {
+    private static void ratings(PassportValueWriter out) {
         power(out.at("originalPowerCapability.0"), "power");
         out.number("power-limit")
                 .ifPresent(watts -> out.decimal("ratedMaximumPower", watts.movePointLeft(KILO_DIGITS)));
@@ -39,7 +39,7 @@ final class PerformanceAspect {
         out.copy("temperatureRangeIdleState", "idle-max");
     }
 
-    private static void condition(FormWriter out) {
+    private static void condition(PassportValueWriter out) {
         out.copy("energyThroughput", "energy-throughput");
         out.copy("powerFade", "power-fade");
         out.copy("roundTripEfficiencyFade", "efficiency-fade");
@@ -67,7 +67,7 @@ final class PerformanceAspect {
         remaining(out);
     }
 
-    private static void remaining(FormWriter out) {
+    private static void remaining(PassportValueWriter out) {
         String updated = out.passport().updated().toString();
         out.number("capacity-now")
                 .flatMap(ampereHours -> out.number("voltage").map(ampereHours::multiply))
@@ -76,7 +76,7 @@ final class PerformanceAspect {
                     out.text("remainingCapacity.lastUpdate", updated);
                 });
         out.value("power-now").ifPresent(watts -> {
-            FormWriter entry = out.at("remainingPowerCapability.0");
+            PassportValueWriter entry = out.at("remainingPowerCapability.0");
             power(entry.at("remainingPowerCapabilityValue"), "power-now");
             entry.text("remainingPowerCapabilityValue.rPCLastUpdated", updated);
             entry.text("lastUpdate", updated);
@@ -84,7 +84,7 @@ final class PerformanceAspect {
     }
 
     /** The model counts power in percent and does not say of what; we take the permitted maximum. */
-    private static void power(FormWriter out, String field) {
+    private static void power(PassportValueWriter out, String field) {
         percent(out.number(field), out.number("power-limit")).ifPresent(share -> {
             out.decimal("powerCapabilityAt", share);
             out.copy("atSoC", "power-charge");
@@ -97,12 +97,12 @@ final class PerformanceAspect {
                         part.map(some -> some.movePointRight(2).divide(all, PERCENT_DECIMALS, RoundingMode.HALF_UP)));
     }
 
-    private static void resistance(FormWriter out, String field, String component) {
+    private static void resistance(PassportValueWriter out, String field, String component) {
         out.copy("ohmicResistance", field);
         out.value(field).ifPresent(value -> out.text("batteryComponent", component));
     }
 
-    private static void dated(FormWriter out, String name, String field) {
+    private static void dated(PassportValueWriter out, String name, String field) {
         out.copy(name, field);
         out.value(field)
                 .ifPresent(

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Reads the orders that have changed from Shopify's Admin API. */
-record ShopifyOrders(ShopifyAdminApi api) {
+record ShopifyOrderReader(ShopifyAdminApi api) {
     /** A query may cost 1,000 points, and each line that it could return costs up to one. */
     private static final String ORDERS = """
             query ($filter: String!, $after: String) {
@@ -38,10 +38,10 @@ record ShopifyOrders(ShopifyAdminApi api) {
                 .then(data -> read(data.required("orders")));
     }
 
-    private Conversation<PollPage> read(JsonPart page) {
-        List<JsonPart> rows = page.required("nodes").list();
+    private Conversation<PollPage> read(ExternalJsonValue page) {
+        List<ExternalJsonValue> rows = page.required("nodes").list();
         Conversation<List<TradeDocument>> orders = new Conversation.Done<>(List.of());
-        for (JsonPart row : rows) {
+        for (ExternalJsonValue row : rows) {
             orders = orders.then(earlier -> lines(row.text("id"), row.required("lineItems"))
                     .map(lines -> Stream.concat(earlier.stream(), Stream.of(order(row, lines)))
                             .toList()));
@@ -54,8 +54,8 @@ record ShopifyOrders(ShopifyAdminApi api) {
                 all -> new PollPage(all, rows.size(), newest, !next(page).isEmpty(), next(page)));
     }
 
-    private Conversation<List<JsonPart>> lines(String order, JsonPart page) {
-        List<JsonPart> lines = page.required("nodes").list();
+    private Conversation<List<ExternalJsonValue>> lines(String order, ExternalJsonValue page) {
+        List<ExternalJsonValue> lines = page.required("nodes").list();
         return next(page).isEmpty()
                 ? new Conversation.Done<>(lines)
                 : api.ask(MORE_LINES, Map.of("id", order, "after", next(page)))
@@ -65,12 +65,12 @@ record ShopifyOrders(ShopifyAdminApi api) {
     }
 
     /** "" after the last page. */
-    private static String next(JsonPart page) {
+    private static String next(ExternalJsonValue page) {
         return page.at("pageInfo").isTrue("hasNextPage") ? page.at("pageInfo").text("endCursor") : "";
     }
 
-    private static TradeDocument order(JsonPart row, List<JsonPart> lines) {
-        JsonPart address = row.at("shippingAddress");
+    private static TradeDocument order(ExternalJsonValue row, List<ExternalJsonValue> lines) {
+        ExternalJsonValue address = row.at("shippingAddress");
         return new TradeDocument.Order(
                 row.required("legacyResourceId").text(),
                 row.text("name"),

@@ -6,23 +6,23 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /** Requests to a GraphQL server, which reports its errors with the status 200. */
-final class GraphQl {
-    private GraphQl() {}
+final class GraphQlClient {
+    private GraphQlClient() {}
 
-    static Conversation<JsonPart> ask(
+    static Conversation<ExternalJsonValue> ask(
             String path, Map<String, String> headers, String query, Map<String, ?> variables) {
         return ask(path, headers, query, variables, error -> false);
     }
 
     /** @param harmless an error about a field that the caller can do without */
-    static Conversation<JsonPart> ask(
+    static Conversation<ExternalJsonValue> ask(
             String path,
             Map<String, String> headers,
             String query,
             Map<String, ?> variables,
-            Predicate<JsonPart> harmless) {
-        return Conversation.call(path, headers, JsonPart.write(Map.of("query", query, "variables", variables)))
-                .map(JsonPart::parse)
+            Predicate<ExternalJsonValue> harmless) {
+        return Conversation.call(path, headers, ExternalJsonValue.write(Map.of("query", query, "variables", variables)))
+                .map(ExternalJsonValue::parse)
                 .map(answer -> answer.at("errors").at(0).has("path")
                                 && answer.at("errors").list().stream().allMatch(harmless)
                         ? answer
@@ -30,8 +30,8 @@ final class GraphQl {
                 .map(answer -> answer.required("data"));
     }
 
-    static JsonPart withoutErrors(JsonPart answer, String field) {
-        JsonPart first = answer.at(field).at(0);
+    static ExternalJsonValue withoutErrors(ExternalJsonValue answer, String field) {
+        ExternalJsonValue first = answer.at(field).at(0);
         if (first.has("message")) {
             throw new ConnectorFault("fault.refused", first.text("message"));
         }

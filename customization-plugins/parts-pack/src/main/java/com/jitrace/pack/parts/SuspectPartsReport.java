@@ -17,7 +17,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 
 /** Each quality hold and its lifting, with the facts for a report to a customer or to GIDEP. */
-final class SuspectsReport {
+final class SuspectPartsReport {
     static final Report REPORT = new Report(
             "suspects",
             "parts.report.suspects",
@@ -36,7 +36,7 @@ final class SuspectsReport {
                     "parts.column.by",
                     "parts.column.due"));
 
-    private SuspectsReport() {}
+    private SuspectPartsReport() {}
 
     static List<List<Phrase>> rows(ProcessStep step, ItemContext item, Report.Goods goods) {
         if (!step.is(HOLD) && !step.is(CLEAR)) {

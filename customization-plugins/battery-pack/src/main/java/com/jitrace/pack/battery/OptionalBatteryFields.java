@@ -19,7 +19,7 @@ import com.jitrace.spi.ValueType;
 import java.util.List;
 
 /** Optional fields that the schemas of Battery Pass ask for beyond the Commission's guidance. */
-final class FurtherFields {
+final class OptionalBatteryFields {
     private static final String WORDS = "[^|;； ][^|;；]*+";
     private static final String NUMBER = "\\d{1,9}(?:\\.\\d{1,6})?";
     private static final String CAS_NUMBER = "\\d{2,7}-\\d\\d-\\d";
@@ -89,7 +89,7 @@ final class FurtherFields {
             table("spare-table", "sparePartTable[]", WORDS, WORDS, WORDS, WORDS, WORDS, "[A-Z]{2}", MAIL_ADDRESS, LINK),
             table("manual-table", "manualTable[]", LINK, WORDS));
 
-    private FurtherFields() {}
+    private OptionalBatteryFields() {}
 
     private static PassportField open(ProductAttribute attribute, String path) {
         return PassportField.of(attribute, Access.PUBLIC, path, "");

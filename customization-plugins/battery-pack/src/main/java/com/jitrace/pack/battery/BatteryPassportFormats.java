@@ -10,36 +10,36 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /** The JSON forms of a battery passport beside those of EN 18223. */
-final class BatteryForms {
-    private static final Map<String, Consumer<FormWriter>> BY_ID = Map.of(
-            "openepcis", BatteryForms::openEpcis,
-            "batterypass-1.3", LongListForm::write,
-            "batterypass-1.2-general", AspectForms::general,
-            "batterypass-1.2-labels", AspectForms::labels,
-            "batterypass-1.2-carbon", AspectForms::carbon,
-            "batterypass-1.2-materials", AspectForms::materials,
-            "batterypass-1.2-circularity", AspectForms::circularity,
+final class BatteryPassportFormats {
+    private static final Map<String, Consumer<PassportValueWriter>> BY_ID = Map.of(
+            "openepcis", BatteryPassportFormats::openEpcis,
+            "batterypass-1.3", BatteryPassLongListWriter::write,
+            "batterypass-1.2-general", BatteryPassAspectWriter::general,
+            "batterypass-1.2-labels", BatteryPassAspectWriter::labels,
+            "batterypass-1.2-carbon", BatteryPassAspectWriter::carbon,
+            "batterypass-1.2-materials", BatteryPassAspectWriter::materials,
+            "batterypass-1.2-circularity", BatteryPassAspectWriter::circularity,
             "batterypass-1.2-due-diligence", out -> out.copy("supplyChainDueDiligenceReport", "sourcing"),
-            "batterypass-1.2-performance", PerformanceAspect::write);
+            "batterypass-1.2-performance", BatteryPerformanceWriter::write);
 
-    private BatteryForms() {}
+    private BatteryPassportFormats() {}
 
     static List<String> ids() {
         return BY_ID.keySet().stream().sorted().toList();
     }
 
     static List<DocumentValue> write(String form, PassportView passport) {
-        FormWriter out = new FormWriter(passport, "", new ArrayList<>());
+        PassportValueWriter out = new PassportValueWriter(passport, "", new ArrayList<>());
         Objects.requireNonNull(BY_ID.get(form), form).accept(out);
         return out.written();
     }
 
     /** The content of EN 18223's compressed form, with the envelope of OpenEPCIS's battery schema. */
-    private static void openEpcis(FormWriter out) {
+    private static void openEpcis(PassportValueWriter out) {
         out.text("schemaVersion", "1.3");
         out.text("batteryPassportIdentifier", out.passport().id());
-        out.text("dppStatus", LongListForm.status(out.passport()));
-        out.text("granularity", LongListForm.granularity(out.passport()));
+        out.text("dppStatus", BatteryPassLongListWriter.status(out.passport()));
+        out.text("granularity", BatteryPassLongListWriter.granularity(out.passport()));
         out.text("lastUpdate", out.passport().updated().toString());
         out.copy("operatorIdentifier", "operator-id");
         out.copy("facilityIdentifier", "plant-id");

@@ -12,12 +12,12 @@ import com.jitrace.spi.ProcessStep;
 import java.util.List;
 
 /** What the business steps of one battery mean for its passport and its brand. */
-record BatteryLife(ItemContext item) {
+record BatteryLifecycle(ItemContext item) {
     List<Finding> check(ProcessStep step) {
         return step.is(REPURPOSE)
                         && !step.values().has(SUCCESSOR)
                         && item.last(RECYCLE.id()).isEmpty()
-                        && new PassportDuty(item).applies()
+                        && new BatteryPassportObligation(item).applies()
                 ? List.of(Finding.warn("rule.successor"))
                 : List.of();
     }

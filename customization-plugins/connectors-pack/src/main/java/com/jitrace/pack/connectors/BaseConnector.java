@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.function.Function;
 
 /** What the connectors of this jar share. */
-abstract class ShippedConnector implements Connector {
+abstract class BaseConnector implements Connector {
     static final int PAGE_ROWS = 20;
 
     private final String id;
     private final List<ConnectorSetting> settings;
 
-    ShippedConnector(String id, ConnectorSetting... settings) {
+    BaseConnector(String id, ConnectorSetting... settings) {
         this.id = id;
         this.settings = List.of(settings);
     }
@@ -43,7 +43,9 @@ abstract class ShippedConnector implements Connector {
     }
 
     static PollConnector.PollPage page(
-            List<JsonPart> rows, Function<JsonPart, Instant> changed, Function<JsonPart, TradeDocument> document) {
+            List<ExternalJsonValue> rows,
+            Function<ExternalJsonValue, Instant> changed,
+            Function<ExternalJsonValue, TradeDocument> document) {
         return new PollConnector.PollPage(
                 rows.stream().map(document).toList(),
                 rows.size(),

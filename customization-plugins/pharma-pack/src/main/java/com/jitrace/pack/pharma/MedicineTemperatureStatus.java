@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Whether the temperatures of a pack of medicine allow its supply. */
-final class SupplyStatus {
-    private SupplyStatus() {}
+final class MedicineTemperatureStatus {
+    private MedicineTemperatureStatus() {}
 
     /** A temperature of this step that is outside the storage range. */
     static Optional<Phrase> excursion(ProcessStep step, ItemContext item) {

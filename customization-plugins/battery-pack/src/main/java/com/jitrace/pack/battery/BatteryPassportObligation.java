@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** What Article 77(1) asks of one battery. A pack sees only the public fields of a passport, so only these are judged. */
-record PassportDuty(ItemContext item) {
+record BatteryPassportObligation(ItemContext item) {
     private static final LocalDate FROM = LocalDate.of(2027, 2, 18);
     private static final BigDecimal INDUSTRIAL_KWH_MAX = BigDecimal.TWO;
     private static final List<ProductAttribute> IN_BOTH = List.of(CAPACITY, ENERGY);
@@ -74,7 +74,7 @@ record PassportDuty(ItemContext item) {
                                     Phrase.key(missing.getFirst().attribute().labelKey()))));
         }
         // the guidance asks for them, but the act on how to calculate them is missing
-        if (!item.passport().isEmpty() && lacking().anyMatch(PassportDuty::isRecycledShare)) {
+        if (!item.passport().isEmpty() && lacking().anyMatch(BatteryPassportObligation::isRecycledShare)) {
             findings.add(Finding.warn("rule.recycled-shares"));
         }
         differing().forEach(attribute -> findings.add(Finding.warn("rule.differs", Phrase.key(attribute.labelKey()))));
@@ -84,7 +84,7 @@ record PassportDuty(ItemContext item) {
     /** Batteries that were released before the duty began need no passport later. */
     boolean isUnmet() {
         return item.steps().reversed().stream()
-                        .filter(PassportDuty::isRelease)
+                        .filter(BatteryPassportObligation::isRelease)
                         .findFirst()
                         .filter(release -> !LocalDate.ofInstant(release.at(), ZoneOffset.UTC)
                                 .isBefore(FROM))

@@ -6,12 +6,12 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Writes the descriptive aspects of the Battery Pass data model 1.2, in that model's own spelling. */
-final class AspectForms {
+final class BatteryPassAspectWriter {
     private static final List<String> METALS = List.of("Cobalt", "Lithium", "Nickel", "Lead");
 
-    private AspectForms() {}
+    private BatteryPassAspectWriter() {}
 
-    static void general(FormWriter out) {
+    static void general(PassportValueWriter out) {
         out.text("productIdentifier", out.passport().productId());
         // the model allows only small letters and digits here
         out.text(
@@ -44,26 +44,26 @@ final class AspectForms {
         return dayOrMonth.replaceFirst("^\\d+-\\d+$", "$0-01") + "T00:00:00Z";
     }
 
-    private static void company(FormWriter out, String who) {
+    private static void company(PassportValueWriter out, String who) {
         out.copy("contactName", who);
         out.copy("identifier", who + "-id");
         address(out.at("postalAddress"), who);
     }
 
-    private static void address(FormWriter out, String who) {
+    private static void address(PassportValueWriter out, String who) {
         out.copy("streetAddress", who + "-street");
         out.copy("postalCode", who + "-postcode");
         out.copy("addressCountry", who + "-country");
     }
 
-    static void labels(FormWriter out) {
+    static void labels(PassportValueWriter out) {
         out.copy("declarationOfConformity", "declaration");
         out.link("resultOfTestReport", "test-results");
         label(out.at("labels.0"), "collection-symbol", "SeparateCollection", "Collect this battery separately.");
         label(out.at("labels.1"), "carbon-label", "CarbonFootPrint", "The carbon footprint of this battery.");
     }
 
-    private static void label(FormWriter out, String field, String subject, String meaning) {
+    private static void label(PassportValueWriter out, String field, String subject, String meaning) {
         out.value(field).ifPresent(symbol -> {
             out.text("labelingSymbol", symbol);
             out.text("labelingSubject", subject);
@@ -71,23 +71,23 @@ final class AspectForms {
         });
     }
 
-    static void carbon(FormWriter out) {
+    static void carbon(PassportValueWriter out) {
         out.copy("batteryCarbonFootprint", "carbon");
         out.copy("carbonFootprintPerformanceClass", "carbon-class");
         out.copy("carbonFootprintStudy", "carbon-study");
-        FormWriter stages = out.at("carbonFootprintPerLifecycleStage");
+        PassportValueWriter stages = out.at("carbonFootprintPerLifecycleStage");
         stage(stages.at("0"), "carbon-materials", "RawMaterialExtraction");
         stage(stages.at("1"), "carbon-production", "MainProduction");
         stage(stages.at("2"), "carbon-distribution", "Distribution");
         stage(stages.at("3"), "carbon-recycling", "Recycling");
     }
 
-    private static void stage(FormWriter out, String field, String name) {
+    private static void stage(PassportValueWriter out, String field, String name) {
         out.value(field).ifPresent(value -> out.text("lifecycleStage", name));
         out.copy("carbonFootprint", field);
     }
 
-    static void materials(FormWriter out) {
+    static void materials(PassportValueWriter out) {
         out.copy("batteryChemistry.shortName", "chemistry");
         out.copy("batteryChemistry.clearName", "chemistry-name");
         out.table("batteryMaterials", "material-table", (row, cells) -> {
@@ -110,7 +110,7 @@ final class AspectForms {
         });
     }
 
-    static void circularity(FormWriter out) {
+    static void circularity(PassportValueWriter out) {
         out.table("dismantlingAndRemovalInformation", "manual-table", (row, cells) -> {
             row.text("documentType", "DismantlingManual");
             row.text("documentURL", cells.get(0));
@@ -135,7 +135,7 @@ final class AspectForms {
         out.copy("renewableContent", "renewable");
     }
 
-    private static void recycled(FormWriter out, String metal) {
+    private static void recycled(PassportValueWriter out, String metal) {
         String scrap = "pre-consumer-" + metal.toLowerCase(Locale.ROOT);
         String used = "post-consumer-" + metal.toLowerCase(Locale.ROOT);
         out.value(scrap).or(() -> out.value(used)).ifPresent(share -> out.text("recycledMaterial", metal));

@@ -16,15 +16,15 @@ import java.util.List;
 import java.util.Map;
 
 /** A value in another system's JSON. What is missing reads as empty, unless it is asked for as required. */
-record JsonPart(JsonValue value) {
+record ExternalJsonValue(JsonValue value) {
     private static final JsonProvider JSON = JsonProvider.provider();
     private static final int VALUES_MAX = 500_000;
     private static final int DEPTH_MAX = 64;
 
-    static JsonPart parse(String text) {
+    static ExternalJsonValue parse(String text) {
         try (JsonReader reader = JSON.createReader(new StringReader(text))) {
             if (isWithinLimits(text)) {
-                return new JsonPart(reader.readValue());
+                return new ExternalJsonValue(reader.readValue());
             }
         } catch (RuntimeException e) {
             // the parser reports an overlong number or an early end with plain runtime exceptions
@@ -58,17 +58,17 @@ record JsonPart(JsonValue value) {
         return JSON.createObjectBuilder(object).build().toString();
     }
 
-    JsonPart at(String field) {
-        return new JsonPart(
+    ExternalJsonValue at(String field) {
+        return new ExternalJsonValue(
                 value instanceof JsonObject object ? object.getOrDefault(field, JsonValue.NULL) : JsonValue.NULL);
     }
 
-    JsonPart at(int index) {
-        return new JsonPart(
+    ExternalJsonValue at(int index) {
+        return new ExternalJsonValue(
                 value instanceof JsonArray array && index < array.size() ? array.get(index) : JsonValue.NULL);
     }
 
-    JsonPart required(String field) {
+    ExternalJsonValue required(String field) {
         if (!has(field)) {
             throw new ConnectorFault("fault.missing", field);
         }
@@ -79,11 +79,11 @@ record JsonPart(JsonValue value) {
         return !at(field).value.equals(JsonValue.NULL);
     }
 
-    List<JsonPart> list() {
+    List<ExternalJsonValue> list() {
         if (!(value instanceof JsonArray array)) {
             throw new ConnectorFault("fault.no-json");
         }
-        return array.stream().map(JsonPart::new).toList();
+        return array.stream().map(ExternalJsonValue::new).toList();
     }
 
     String text() {
