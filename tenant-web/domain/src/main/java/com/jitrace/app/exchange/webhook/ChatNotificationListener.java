@@ -8,23 +8,27 @@ import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 
 /** Queues a notification's sentence and link for each group chat that has chosen its topic. */
 @ApplicationScoped
 class ChatNotificationListener implements NotificationListener {
-    private final GroupChatRepository groupChatRepository;
+    private final WebhookRepository webhookRepository;
     private final WebhookMessageQueue webhookMessageQueue;
     private final MailSettings mailSettings;
     private final Clock clock;
+    private final WebhookMessageRepository webhookMessageRepository;
 
     @Inject
     ChatNotificationListener(
-            GroupChatRepository groupChatRepository,
+            WebhookRepository webhookRepository,
             WebhookMessageQueue webhookMessageQueue,
             MailSettings mailSettings,
-            Clock clock) {
-        this.groupChatRepository = groupChatRepository;
+            Clock clock,
+            WebhookMessageRepository webhookMessageRepository) {
+        this.webhookMessageRepository = webhookMessageRepository;
+        this.webhookRepository = webhookRepository;
         this.webhookMessageQueue = webhookMessageQueue;
         this.mailSettings = mailSettings;
         this.clock = clock;
@@ -32,13 +36,16 @@ class ChatNotificationListener implements NotificationListener {
 
     @Override
     public void notified(NotificationTopic topic, NewNotification news, String key) {
-        for (Webhook webhook : groupChatRepository.all()) {
-            webhook.chat().filter(chat -> chat.topics().contains(topic)).ifPresent(chat -> {
+        for (WebhookEntity webhook : webhookRepository.chats()) {
+            webhook.getChat().filter(chat -> chat.topics().contains(topic)).ifPresent(chat -> {
                 Texts texts = Texts.in(chat.language());
                 String sentence =
                         news.critical() ? texts.say("webhook.critical", news.sentence(texts)) : news.sentence(texts);
-                groupChatRepository.queue(
-                        webhook.id(), message(news.kind(), key, sentence, news.link()), clock.millis());
+                // it may have been deleted meanwhile
+                if (webhookRepository.lock(webhook.getId()).isPresent()) {
+                    webhookMessageRepository.add(
+                            webhook.getId(), List.of(message(news.kind(), key, sentence, news.link())), clock.millis());
+                }
                 webhookMessageQueue.wakeAfterCommit();
             });
         }

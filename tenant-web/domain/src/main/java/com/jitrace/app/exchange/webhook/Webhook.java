@@ -61,8 +61,4 @@ public record Webhook(
                                 ? type.startsWith(one.substring(0, one.length() - 1))
                                 : one.equals(type));
     }
-
-    boolean isReady(long now) {
-        return state == State.ON && Math.max(pausedUntil, leaseUntil) <= now;
-    }
 }

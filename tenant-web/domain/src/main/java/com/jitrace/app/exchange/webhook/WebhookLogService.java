@@ -44,18 +44,17 @@ public class WebhookLogService {
     public List<Listed> all() {
         return databases.inTransaction(
                 teamService.leader().organisation(),
-                () -> webhookRepository.all().stream()
-                        .map(webhook -> listed(webhook))
-                        .toList());
+                () -> webhookRepository.all().stream().map(this::listed).toList());
     }
 
     public Optional<Listed> find(String id) {
         return databases.inTransaction(
                 teamService.leader().organisation(),
-                () -> webhookRepository.find(id).map(webhook -> listed(webhook)));
+                () -> webhookRepository.find(id).map(this::listed));
     }
 
-    private Listed listed(Webhook webhook) {
+    private Listed listed(WebhookEntity stored) {
+        Webhook webhook = stored.snapshot();
 
         return new Listed(
                 webhook,

@@ -46,16 +46,17 @@ public class WebhookMessageQueue {
     }
 
     Opened open(AccessGrantor grantor, Webhook.Source source, WebhookForm form, long afterEvent) {
-        String id = insert(grantor, source, form, afterEvent);
+        String id = insert(grantor, source, form, afterEvent).getId();
         return new Opened(id, renewSecret(id));
     }
 
-    /** Without a secret; returns its id. */
-    String insert(AccessGrantor grantor, Webhook.Source source, WebhookForm form, long afterEvent) {
-        String id = idGenerator.next();
-        webhookRepository.insert(id, source, form, afterEvent, clock.millis(), grantor);
+    /** Without a secret. */
+    WebhookEntity insert(AccessGrantor grantor, Webhook.Source source, WebhookForm form, long afterEvent) {
+        WebhookEntity webhook =
+                new WebhookEntity(idGenerator.next(), source, form, grantor, afterEvent, clock.instant());
+        webhookRepository.add(webhook);
         wakeAfterCommit();
-        return id;
+        return webhook;
     }
 
     String renewSecret(String webhook) {
@@ -64,15 +65,12 @@ public class WebhookMessageQueue {
 
     /** Empty when it was deleted. */
     public Optional<Webhook> find(String webhook) {
-        return webhookRepository.find(webhook);
+        return webhookRepository.find(webhook).map(WebhookEntity::snapshot);
     }
 
     /** Queues a message; false, and nothing is stored, when the receiver is switched off or deleted. */
     public boolean add(String webhook, NewWebhookMessage message) {
-        if (webhookRepository
-                .lock(webhook)
-                .filter(found -> found.state() == Webhook.State.ON)
-                .isEmpty()) {
+        if (webhookRepository.lock(webhook).filter(WebhookEntity::isOn).isEmpty()) {
             return false;
         }
         webhookMessageRepository.add(webhook, List.of(message), clock.millis());

@@ -12,6 +12,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +33,7 @@ class WebhookMessageSender {
             OutboundRequest request,
             Optional<ChatCredentials> chat) {}
 
-    private record Leased(Call call, long until) {}
+    private record Leased(Call call, Instant until) {}
 
     /** @param status as it counts for the pause: 429 also for a chat that says so in its body */
     private record Tried(WebhookAttempt attempt, int status, Optional<String> retryAfter) {}
@@ -41,7 +42,7 @@ class WebhookMessageSender {
     private final WebhookSecretStore webhookSecretStore;
     private final OutboundGuard guard;
     private final EventPublisher eventPublisher;
-    private final GroupChatRepository groupChatRepository;
+    private final ChatCredentialStore chatCredentialStore;
     private final Clock clock;
     private final WebhookMessageRepository webhookMessageRepository;
     private final WebhookRepository webhookRepository;
@@ -52,7 +53,7 @@ class WebhookMessageSender {
             WebhookSecretStore webhookSecretStore,
             OutboundGuard guard,
             EventPublisher eventPublisher,
-            GroupChatRepository groupChatRepository,
+            ChatCredentialStore chatCredentialStore,
             Clock clock,
             WebhookMessageRepository webhookMessageRepository,
             WebhookRepository webhookRepository) {
@@ -60,7 +61,7 @@ class WebhookMessageSender {
         this.webhookSecretStore = webhookSecretStore;
         this.guard = guard;
         this.eventPublisher = eventPublisher;
-        this.groupChatRepository = groupChatRepository;
+        this.chatCredentialStore = chatCredentialStore;
         this.clock = clock;
         this.webhookMessageRepository = webhookMessageRepository;
         this.webhookRepository = webhookRepository;
@@ -72,7 +73,7 @@ class WebhookMessageSender {
                 organisation,
                 () -> webhookRepository
                         .lock(id)
-                        .filter(webhook -> webhook.isReady(clock.millis()))
+                        .filter(webhook -> webhook.isReady(clock.instant()))
                         .flatMap(webhook -> lease(webhook)));
         next.ifPresent(leased -> {
             beforeCall.run();
@@ -80,7 +81,7 @@ class WebhookMessageSender {
             databases.inTransaction(organisation, () -> {
                 webhookRepository
                         .lock(id)
-                        .filter(webhook -> webhook.leaseUntil() == leased.until())
+                        .filter(webhook -> webhook.isLeasedUntil(leased.until()))
                         .ifPresent(webhook -> store(webhook, leased.call().messages(), tried));
                 return true;
             });
@@ -108,14 +109,15 @@ class WebhookMessageSender {
         });
     }
 
-    private Optional<Leased> lease(Webhook webhook) {
-        long until = WorkKind.WEBHOOKS.leaseEnd(clock.millis());
+    private Optional<Leased> lease(WebhookEntity stored) {
+        Webhook webhook = stored.snapshot();
+        Instant until = Instant.ofEpochMilli(WorkKind.WEBHOOKS.leaseEnd(clock.millis()));
         List<WebhookMessageRepository.Outgoing> due = webhookMessageRepository.due(
                 webhook.id(), clock.millis(), webhook.chat().isPresent() ? MERGED_MAX : 1);
         if (due.isEmpty()) {
             return Optional.empty();
         }
-        webhookRepository.lease(webhook.id(), until);
+        stored.lease(until);
         return Optional.of(new Leased(call(webhook, due), until));
     }
 
@@ -123,7 +125,8 @@ class WebhookMessageSender {
         if (webhook.chat().isEmpty()) {
             return new Call(due, webhookSecretStore.signed(webhook, due.getFirst()), Optional.empty());
         }
-        ChatCredentials chat = groupChatRepository.access(webhook).orElseThrow();
+        ChatCredentials chat =
+                chatCredentialStore.open(webhookRepository.find(webhook.id()).orElseThrow());
         List<String> texts =
                 due.stream().map(WebhookMessageRepository.Outgoing::body).toList();
         int count = chat.fitting(texts);
@@ -156,29 +159,28 @@ class WebhookMessageSender {
         }
     }
 
-    private void store(Webhook webhook, List<WebhookMessageRepository.Outgoing> messages, Tried tried) {
+    private void store(WebhookEntity webhook, List<WebhookMessageRepository.Outgoing> messages, Tried tried) {
 
         if (tried.attempt().succeeded()) {
             messages.forEach(message -> webhookMessageRepository.tried(
                     message.id(), tried.attempt(), WebhookLogEntry.State.DELIVERED, clock.millis()));
-            webhookRepository.noteDelivery(webhook.id(), clock.millis());
+            webhook.noteDelivery(clock.instant());
         } else {
             storeFailure(webhook, messages, tried);
         }
-        if (webhook.chat().isPresent()) {
-            webhookRepository.pauseAtLeastUntil(webhook.id(), clock.millis() + ChatCredentials.PAUSE.toMillis());
+        if (webhook.getChat().isPresent()) {
+            webhook.pauseAtLeastUntil(clock.instant().plus(ChatCredentials.PAUSE));
         }
     }
 
-    private void storeFailure(Webhook webhook, List<WebhookMessageRepository.Outgoing> failed, Tried tried) {
+    private void storeFailure(WebhookEntity webhook, List<WebhookMessageRepository.Outgoing> failed, Tried tried) {
         long now = clock.millis();
         int status = tried.status();
-        long since = webhook.failingSince() == 0 ? now : webhook.failingSince();
         Duration pause =
-                WebhookRetrySchedule.ofReceiver(status, tried.retryAfter(), webhook.failures(), clock.instant());
-        webhookRepository.noteFailure(webhook.id(), since, now + pause.toMillis());
+                WebhookRetrySchedule.ofReceiver(status, tried.retryAfter(), webhook.getFailures(), clock.instant());
+        Duration failing = webhook.noteFailure(Instant.ofEpochMilli(now), pause);
 
-        if (status == GONE || now - since >= WebhookRetrySchedule.FAILING_MAX.toMillis()) {
+        if (status == GONE || failing.compareTo(WebhookRetrySchedule.FAILING_MAX) >= 0) {
             failed.forEach(message ->
                     webhookMessageRepository.tried(message.id(), tried.attempt(), WebhookLogEntry.State.PENDING, now));
             switchOff(webhook, status == GONE ? Webhook.State.GONE : Webhook.State.FAILED);
@@ -197,19 +199,19 @@ class WebhookMessageSender {
                         tried.attempt(),
                         WebhookLogEntry.State.PENDING,
                         now + retry.get().toMillis());
-                if (now - since >= NOTIFIED_AFTER.toMillis()) {
+                if (failing.compareTo(NOTIFIED_AFTER) >= 0) {
                     publish(webhook, WebhookFailedEvent.Kind.FAILING);
                 }
             }
         }
     }
 
-    void switchOff(Webhook webhook, Webhook.State why) {
-        webhookRepository.setState(webhook.id(), why);
+    void switchOff(WebhookEntity webhook, Webhook.State why) {
+        webhook.switchOff(why);
         publish(webhook, WebhookFailedEvent.Kind.SWITCHED_OFF);
     }
 
-    private void publish(Webhook webhook, WebhookFailedEvent.Kind kind) {
-        eventPublisher.publish(new WebhookFailedEvent(webhook.id(), webhook.label(), kind, clock.millis()));
+    private void publish(WebhookEntity webhook, WebhookFailedEvent.Kind kind) {
+        eventPublisher.publish(new WebhookFailedEvent(webhook.getId(), webhook.getLabel(), kind, clock.millis()));
     }
 }

@@ -79,7 +79,7 @@ public class WebhookResendService {
         return unitOfWork.inDatabaseOf(
                 teamService.leader().organisation(),
                 () -> webhookRepository.lock(webhook).map(found -> {
-                    webhookRepository.endPause(webhook);
+                    found.endPause();
                     webhookMessageQueue.wakeAfterCommit();
                     return requeueMessages.getAsLong();
                 }));

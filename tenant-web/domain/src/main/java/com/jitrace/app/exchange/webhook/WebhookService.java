@@ -34,7 +34,7 @@ public class WebhookService {
     private final WebhookMessageQueue webhookMessageQueue;
     private final OutboundGuard guard;
     private final EventLog eventLog;
-    private final GroupChatRepository groupChatRepository;
+    private final ChatCredentialStore chatCredentialStore;
     private final Clock clock;
     private final WebhookRepository webhookRepository;
     private final WebhookMessageRepository webhookMessageRepository;
@@ -45,7 +45,7 @@ public class WebhookService {
             WebhookMessageQueue webhookMessageQueue,
             OutboundGuard guard,
             EventLog eventLog,
-            GroupChatRepository groupChatRepository,
+            ChatCredentialStore chatCredentialStore,
             Clock clock,
             WebhookRepository webhookRepository,
             WebhookMessageRepository webhookMessageRepository) {
@@ -53,7 +53,7 @@ public class WebhookService {
         this.webhookMessageQueue = webhookMessageQueue;
         this.guard = guard;
         this.eventLog = eventLog;
-        this.groupChatRepository = groupChatRepository;
+        this.chatCredentialStore = chatCredentialStore;
         this.clock = clock;
         this.webhookRepository = webhookRepository;
         this.webhookMessageRepository = webhookMessageRepository;
@@ -84,9 +84,9 @@ public class WebhookService {
         WebhookForm shown = form.asWebhook(access);
         return webhookUpdater
                 .<Outcome>add(admin, shown, grantor -> {
-                    String id = webhookMessageQueue.insert(grantor, Webhook.Source.SUBSCRIPTION, shown, 0);
-                    groupChatRepository.store(id, form.settings(), access);
-                    return new Added(id, "");
+                    WebhookEntity chat = webhookMessageQueue.insert(grantor, Webhook.Source.SUBSCRIPTION, shown, 0);
+                    chatCredentialStore.store(chat, form.settings(), access);
+                    return new Added(chat.getId(), "");
                 })
                 .orElse(new NotSaved("", "webhook.too-many"));
     }
@@ -111,14 +111,14 @@ public class WebhookService {
                 .or(() -> keepsAddress ? Optional.empty() : addressFault(form.url()))
                 .or(form::fault)
                 .or(() -> replace(admin, id, webhook -> {
-                    ChatCredentials stored = groupChatRepository.access(webhook).orElseThrow();
+                    ChatCredentials stored = chatCredentialStore.open(webhook);
                     ChatCredentials access = new ChatCredentials(
                             stored.format(),
                             keepsAddress ? stored.address() : form.url(),
                             keepsAddress && form.signingSecret().isEmpty()
                                     ? stored.signingSecret()
                                     : form.signingSecret());
-                    groupChatRepository.store(id, form.settings(), access);
+                    chatCredentialStore.store(webhook, form.settings(), access);
                     return form.asWebhook(access);
                 }));
     }
@@ -132,12 +132,11 @@ public class WebhookService {
     }
 
     /** @param change runs in the transaction */
-    private Optional<NotSaved> replace(SignedInUser admin, String id, Function<Webhook, WebhookForm> change) {
+    private Optional<NotSaved> replace(SignedInUser admin, String id, Function<WebhookEntity, WebhookForm> change) {
         AccessGrantor grantor = webhookUpdater.grantor(admin);
         boolean found = webhookUpdater
                 .apply(admin, id, SecurityEvent.Kind.WEBHOOK_CHANGED, webhook -> {
-                    WebhookForm form = change.apply(webhook);
-                    webhookRepository.change(id, form);
+                    webhook.change(change.apply(webhook));
                     return restart(grantor, webhook);
                 })
                 .isPresent();
@@ -163,21 +162,21 @@ public class WebhookService {
         AccessGrantor grantor = webhookUpdater.grantor(admin);
         return webhookUpdater
                 .apply(admin, id, SecurityEvent.Kind.WEBHOOK_CHANGED, webhook -> {
-                    webhookRepository.setState(id, Webhook.State.ON);
+                    webhook.switchOn();
                     return restart(grantor, webhook);
                 })
                 .isPresent();
     }
 
-    private long restart(AccessGrantor grantor, Webhook webhook) {
-        webhookRepository.restart(webhook.id(), grantor);
-        return webhookMessageRepository.requeuePending(webhook.id(), clock.millis());
+    private long restart(AccessGrantor grantor, WebhookEntity webhook) {
+        webhook.restart(grantor);
+        return webhookMessageRepository.requeuePending(webhook.getId(), clock.millis());
     }
 
     public boolean switchOff(String id) {
         return webhookUpdater
                 .apply(webhookUpdater.administrator(), id, SecurityEvent.Kind.WEBHOOK_CHANGED, webhook -> {
-                    webhookRepository.setState(id, Webhook.State.OFF);
+                    webhook.switchOff(Webhook.State.OFF);
                     return true;
                 })
                 .isPresent();
@@ -193,7 +192,7 @@ public class WebhookService {
                         admin,
                         id,
                         SecurityEvent.Kind.WEBHOOK_SECRET,
-                        webhook -> webhookMessageQueue.renewSecret(webhook.id())));
+                        webhook -> webhookMessageQueue.renewSecret(webhook.getId())));
     }
 
     public boolean delete(String id) {

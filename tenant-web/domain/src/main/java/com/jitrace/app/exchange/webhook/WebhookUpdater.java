@@ -71,15 +71,12 @@ class WebhookUpdater {
     }
 
     /** Empty when there is no such webhook. The log names the host that it has afterwards. */
-    <T> Optional<T> apply(SignedInUser admin, String id, SecurityEvent.Kind kind, Function<Webhook, T> change) {
+    <T> Optional<T> apply(SignedInUser admin, String id, SecurityEvent.Kind kind, Function<WebhookEntity, T> change) {
         return databases.inTransaction(
                 admin.organisation(),
                 () -> webhookRepository.lock(id).map(webhook -> {
                     T result = change.apply(webhook);
-                    log.recordInTransaction(
-                            admin,
-                            kind,
-                            webhookMessageQueue.find(id).orElse(webhook).host());
+                    log.recordInTransaction(admin, kind, webhook.snapshot().host());
                     webhookMessageQueue.wakeAfterCommit();
                     return result;
                 }));

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -92,17 +93,19 @@ class WebhookWorker implements BackgroundWork {
 
     /** @param beforeCall runs before the receiver is called, which may take long */
     private void step(OrganisationId organisation, String id, Runnable beforeCall) {
-        databases.readOnly(organisation, () -> webhookRepository.find(id)).ifPresent(webhook -> {
-            if (!webhookAccessChecker.hold(webhook)) {
-                ifUnchanged(
-                        organisation,
-                        webhook,
-                        () -> webhookMessageSender.switchOff(webhook, Webhook.State.ACCESS_ENDED));
-            } else if (!webhookMessageSender.sendNext(organisation, id, beforeCall)
-                    && webhook.source() == Webhook.Source.EVENTS) {
-                collect(organisation, webhook);
-            }
-        });
+        databases
+                .readOnly(organisation, () -> webhookRepository.find(id).map(WebhookEntity::snapshot))
+                .ifPresent(webhook -> {
+                    if (!webhookAccessChecker.hold(webhook)) {
+                        ifUnchanged(
+                                organisation,
+                                webhook,
+                                locked -> webhookMessageSender.switchOff(locked, Webhook.State.ACCESS_ENDED));
+                    } else if (!webhookMessageSender.sendNext(organisation, id, beforeCall)
+                            && webhook.source() == Webhook.Source.EVENTS) {
+                        collect(organisation, webhook);
+                    }
+                });
     }
 
     private void collect(OrganisationId organisation, Webhook webhook) {
@@ -112,16 +115,19 @@ class WebhookWorker implements BackgroundWork {
                 .map(NewWebhookMessage::of)
                 .toList();
         if (!events.isEmpty()) {
-            ifUnchanged(organisation, webhook, () -> {
+            ifUnchanged(organisation, webhook, locked -> {
                 webhookMessageRepository.add(webhook.id(), messages, clock.millis());
-                webhookRepository.setEventNumber(webhook.id(), events.getLast().number());
+                locked.advanceTo(events.getLast().number());
             });
         }
     }
 
-    private void ifUnchanged(OrganisationId organisation, Webhook webhook, Runnable change) {
+    private void ifUnchanged(OrganisationId organisation, Webhook webhook, Consumer<WebhookEntity> change) {
         databases.inTransaction(organisation, () -> {
-            webhookRepository.lock(webhook.id()).filter(webhook::equals).ifPresent(same -> change.run());
+            webhookRepository
+                    .lock(webhook.id())
+                    .filter(locked -> locked.snapshot().equals(webhook))
+                    .ifPresent(change);
             return true;
         });
     }

@@ -3,6 +3,8 @@ package com.jitrace.app.extension.editing;
 import com.jitrace.app.extension.InstalledPackRegistry;
 import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.PackDescription;
+import com.jitrace.app.extension.ruleset.PublishedRuleSet;
+import com.jitrace.app.extension.ruleset.RuleSetDraft;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -16,8 +18,8 @@ import com.jitrace.spi.packfile.PackFileWriter;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -45,14 +47,14 @@ public class RuleSetDraftService {
             return new SaveResult.NotStored(input.faults());
         }
         return unitOfWork.inTransaction(() -> {
-            Optional<PackFile> draft = ruleSets.lockDraft().file();
+            RuleSetDraft draft = ruleSets.lockDraft();
             PackFile published = published();
-            PackFile edited = draft.orElse(published);
+            PackFile edited = draft.getFile().orElse(published);
             boolean known =
                     edited.allFields().stream().anyMatch(field -> field.id().equals(input.id()));
             PackFileEdits.Edited changed = PackFileEdits.field(edited, input);
             if (!input.step().isEmpty() || (known && published.field(input.id()).isEmpty())) {
-                return storeDraft(changed, published, false);
+                return storeDraft(draft, changed, published, false);
             }
             PackFile applied =
                     PackFileEdits.field(published, input.withId(changed.id())).file();
@@ -62,13 +64,17 @@ public class RuleSetDraftService {
                     .toList();
             if (!faults.isEmpty()) {
                 return new SaveResult.NotStored(faults);
-            } else if (ruleSets.pending().isPresent()) {
+            } else if (ruleSets.hasPending()) {
                 return SaveResult.NotStored.of("", "own-rules.pending");
             }
             if (!applied.equals(published)) {
-                ruleSets.addWithoutNote(applied, unitOfWork.user().accountId(), unitOfWork.now());
+                ruleSets.addWithoutNote(applied, unitOfWork.user().accountId(), Instant.ofEpochMilli(unitOfWork.now()));
             }
-            ruleSets.storeDraft(Optional.of(changed.file()).filter(file -> draft.isPresent() && !file.equals(applied)));
+            if (draft.isEmpty() || changed.file().equals(applied)) {
+                draft.discard();
+            } else {
+                draft.replace(changed.file());
+            }
             return new SaveResult.Stored(
                     List.of(OwnRules.PACK + "." + changed.id()), known ? 0 : 1, known ? 1 : 0, List.of());
         });
@@ -129,20 +135,21 @@ public class RuleSetDraftService {
 
     public void discard() {
         unitOfWork.inTransaction(() -> {
-            ruleSets.storeDraft(Optional.empty());
+            ruleSets.lockDraft().discard();
             return true;
         });
     }
 
     private SaveResult change(Function<PackFile, PackFileEdits.Edited> edit, boolean imported) {
         return unitOfWork.inTransaction(() -> {
-            Optional<PackFile> draft = ruleSets.lockDraft().file();
+            RuleSetDraft draft = ruleSets.lockDraft();
             PackFile published = published();
-            return storeDraft(edit.apply(draft.orElse(published)), published, imported);
+            return storeDraft(draft, edit.apply(draft.getFile().orElse(published)), published, imported);
         });
     }
 
-    private SaveResult storeDraft(PackFileEdits.Edited edited, PackFile published, boolean imported) {
+    private SaveResult storeDraft(
+            RuleSetDraft draft, PackFileEdits.Edited edited, PackFile published, boolean imported) {
         PackFile file = PackFileEdits.keepingClosed(edited.file(), published);
         List<FieldFault> faults = PackFileFaultFinder.of(file, published, imported);
         if (!faults.isEmpty()) {
@@ -150,11 +157,15 @@ public class RuleSetDraftService {
         } else if (PackFileWriter.write(file).getBytes(StandardCharsets.UTF_8).length > FILE_BYTES_MAX) {
             return SaveResult.NotStored.of("", "own-rules.too-large", FILE_BYTES_MAX >> 10);
         }
-        ruleSets.storeDraft(Optional.of(file).filter(one -> !one.equals(published)));
+        if (file.equals(published)) {
+            draft.discard();
+        } else {
+            draft.replace(file);
+        }
         return new SaveResult.Stored(edited.id().isEmpty() ? List.of() : List.of(edited.id()), 0, 1, List.of());
     }
 
     private PackFile published() {
-        return ruleSets.newest().map(RuleSetRepository.StoredFile::file).orElse(PackFile.EMPTY);
+        return ruleSets.newest().map(PublishedRuleSet::getFile).orElse(PackFile.EMPTY);
     }
 }

@@ -1,15 +1,14 @@
 package com.jitrace.app.extension.editing;
 
 import com.jitrace.app.extension.PackCursorRepository;
+import com.jitrace.app.extension.ruleset.RuleSetDraft;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
-import com.jitrace.app.extension.ruleset.RuleSetVersion;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.spi.packfile.PackFile;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.Optional;
 
 /** Puts a published version in force when its note is final. A refused one becomes the draft again, unless there is a newer draft. */
 @ApplicationScoped
@@ -33,26 +32,26 @@ public class RuleSetNoteTask implements ScheduledTask {
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        return look -> ruleSets.pending().isPresent() ? 0 : NEVER;
+        return look -> ruleSets.hasPending() ? 0 : NEVER;
     }
 
     @Override
     public void run(OrganisationId brand) {
-        if (databases.readOnly(brand, ruleSets::pending).isEmpty()) {
+        if (!databases.readOnly(brand, ruleSets::hasPending)) {
             return;
         }
         databases.inTransaction(brand, () -> {
-            boolean hasDraft = !ruleSets.lockDraft().content().isEmpty();
+            RuleSetDraft draft = ruleSets.lockDraft();
             ruleSets.pending().ifPresent(version -> {
-                PackFile file = ruleSets.file(version.number()).orElseThrow().file();
-                if (notes.isRefused(version.outboxId())) {
-                    ruleSets.settle(version.number(), RuleSetVersion.VersionState.REFUSED, 0);
-                    if (!hasDraft) {
-                        ruleSets.storeDraft(Optional.of(file));
+                PackFile file = version.getFile();
+                if (notes.isRefused(version.getOutboxId())) {
+                    version.refuse();
+                    if (draft.isEmpty()) {
+                        draft.replace(file);
                     }
                 }
-                notes.leafIndex(version.outboxId()).ifPresent(leafIndex -> {
-                    ruleSets.settle(version.number(), RuleSetVersion.VersionState.APPLIED, leafIndex);
+                notes.leafIndex(version.getOutboxId()).ifPresent(leafIndex -> {
+                    version.applyAfter(leafIndex);
                     packCursorRepository.follow(file, leafIndex);
                 });
             });

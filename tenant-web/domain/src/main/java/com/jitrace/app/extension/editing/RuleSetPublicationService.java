@@ -1,7 +1,8 @@
 package com.jitrace.app.extension.editing;
 
+import com.jitrace.app.extension.ruleset.PublishedRuleSet;
+import com.jitrace.app.extension.ruleset.RuleSetDraft;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
-import com.jitrace.app.extension.ruleset.RuleSetVersion;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -15,6 +16,7 @@ import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.spi.packfile.PackFile;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +49,7 @@ public class RuleSetPublicationService {
 
     /** Empty without a draft. */
     public Optional<Job> startDryRun() {
-        return unitOfWork.inTransaction(() -> ruleSets.draft().content().isEmpty()
+        return unitOfWork.inTransaction(() -> ruleSets.draft().isEmpty()
                 ? Optional.empty()
                 : Optional.of(jobService.start(
                         new JobRequest(DRY_RUN, String.valueOf(ruleSets.nextNumber()), CanonicalJson.EMPTY, 1))));
@@ -58,38 +60,33 @@ public class RuleSetPublicationService {
         SignedInUser who = unitOfWork.user();
         String party = organisationDirectory.brandParty(who.organisation());
         return unitOfWork.inTransaction(() -> {
-            RuleSetRepository.StoredDraft stored = ruleSets.lockDraft();
-            if (stored.content().isEmpty()) {
+            RuleSetDraft stored = ruleSets.lockDraft();
+            if (stored.isEmpty()) {
                 return SaveResult.NotStored.of("", "own-rules.no-draft");
-            } else if (ruleSets.pending().isPresent()) {
+            } else if (ruleSets.hasPending()) {
                 return SaveResult.NotStored.of("", "own-rules.pending");
             }
-            PackFile draft = stored.file().orElseThrow();
+            PackFile draft = stored.getFile().orElseThrow();
             PackFile inForce =
                     ruleSets.inForce().map(RuleSetRepository.StoredFile::file).orElse(PackFile.EMPTY);
             int number = ruleSets.nextNumber();
+            Instant now = Instant.ofEpochMilli(unitOfWork.now());
             List<Long> submissions = new ArrayList<>();
             if (!needsNote(draft, inForce)) {
-                ruleSets.addWithoutNote(draft, who.accountId(), unitOfWork.now());
+                ruleSets.addWithoutNote(draft, who.accountId(), now);
             } else if (!notes.arePossible()) {
                 return SaveResult.NotStored.of("", "own-rules.chain-too-old");
-            } else if (stored.dryRun().isEmpty() && needsDryRun(draft, inForce)) {
+            } else if (stored.getDryRun().isEmpty() && needsDryRun(draft, inForce)) {
                 return SaveResult.NotStored.of("", "own-rules.try-first");
             } else {
-                RuleSetNoteRepository.Sent note = notes.send(who, party, number, stored.content());
-                ruleSets.add(
-                        new RuleSetVersion(
-                                number,
-                                RuleSetVersion.VersionState.PENDING,
-                                note.commitment(),
-                                note.outboxId(),
-                                0,
-                                who.accountId(),
-                                unitOfWork.now()),
-                        stored.content());
+                String content = stored.getContent().orElseThrow();
+                RuleSetNoteRepository.Sent note = notes.send(who, party, number, content);
+                PublishedRuleSet version = new PublishedRuleSet(number, content, who.accountId(), now);
+                version.awaitNote(note.commitment(), note.outboxId());
+                ruleSets.add(version);
                 submissions.add(note.outboxId());
             }
-            ruleSets.storeDraft(Optional.empty());
+            stored.discard();
             return new SaveResult.Stored(List.of(String.valueOf(number)), 1, 0, submissions);
         });
     }

@@ -1,6 +1,8 @@
 package com.jitrace.app.extension.editing;
 
+import com.jitrace.app.extension.ruleset.PublishedRuleSet;
 import com.jitrace.app.extension.ruleset.RuleDryRunResult;
+import com.jitrace.app.extension.ruleset.RuleSetDraft;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
 import com.jitrace.app.extension.ruleset.RuleSetVersion;
 import com.jitrace.app.organisation.account.Allowed;
@@ -54,19 +56,17 @@ public class RuleSetService {
     public Overview overview() {
         notes.run(unitOfWork.user().organisation());
         return unitOfWork.inTransaction(() -> {
-            RuleSetRepository.StoredDraft draft = ruleSets.draft();
+            RuleSetDraft draft = ruleSets.draft();
             return new Overview(
-                    ruleSets.newest().map(RuleSetRepository.StoredFile::file).orElse(PackFile.EMPTY),
-                    draft.file(),
-                    RuleDryRunResult.parse(draft.dryRun()),
+                    ruleSets.newest().map(PublishedRuleSet::getFile).orElse(PackFile.EMPTY),
+                    draft.getFile(),
+                    draft.getDryRun(),
                     ruleSets.versions(VERSIONS_MAX));
         });
     }
 
     /** The JSON of a version as its note commits to it; of the draft for the number 0. */
     public Optional<String> export(int number) {
-        return unitOfWork.readOnly(() -> number == 0
-                ? Optional.of(ruleSets.draft().content()).filter(content -> !content.isEmpty())
-                : ruleSets.file(number).map(RuleSetRepository.StoredFile::content));
+        return unitOfWork.readOnly(() -> number == 0 ? ruleSets.draft().getContent() : ruleSets.contentOf(number));
     }
 }

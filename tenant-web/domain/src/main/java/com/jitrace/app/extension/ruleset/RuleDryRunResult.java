@@ -6,7 +6,6 @@ import com.jitrace.spi.Finding;
 import com.jitrace.spi.packfile.RuleDefinition;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -64,13 +63,9 @@ public record RuleDryRunResult(long steps, boolean complete, List<RuleResult> ru
                 .toString();
     }
 
-    /** Empty for "". */
-    public static Optional<RuleDryRunResult> parse(String stored) {
-        if (stored.isEmpty()) {
-            return Optional.empty();
-        }
+    static RuleDryRunResult parse(String stored) {
         CanonicalJson json = CanonicalJson.parse(stored.getBytes(StandardCharsets.UTF_8));
-        return Optional.of(new RuleDryRunResult(
+        return new RuleDryRunResult(
                 json.whole("steps"),
                 json.whole("complete") == 1,
                 objects(json, "rules")
@@ -82,7 +77,7 @@ public record RuleDryRunResult(long steps, boolean complete, List<RuleResult> ru
                                 objects(one, "examples")
                                         .map(example -> new FiredExample(example.text("goods"), example.text("step")))
                                         .toList()))
-                        .toList()));
+                        .toList());
     }
 
     private static Stream<CanonicalJson> objects(CanonicalJson json, String key) {

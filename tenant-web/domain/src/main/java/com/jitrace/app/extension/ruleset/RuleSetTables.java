@@ -1,8 +1,11 @@
 package com.jitrace.app.extension.ruleset;
 
+import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.schema.DatabaseTable;
 import com.jitrace.app.organisation.schema.TableOwner;
 import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Produces;
 import java.util.List;
 
 /** Declares the table that this package owns. */
@@ -12,5 +15,10 @@ class RuleSetTables implements TableOwner {
     @Override
     public List<DatabaseTable> tables() {
         return List.of(DatabaseTable.ofOrganisation("rule_set").exported().versioned());
+    }
+
+    @Produces
+    static FeatureUse useOfRuleSet() {
+        return new FeatureUse(Feature.PACKS, "SELECT 1 FROM rule_set WHERE content <> ''");
     }
 }

@@ -3,6 +3,7 @@ package com.jitrace.app.insight.industry;
 import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.editing.RuleSetPublicationService;
 import com.jitrace.app.extension.ruleset.RuleDryRunResult;
+import com.jitrace.app.extension.ruleset.RuleSetDraft;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
 import com.jitrace.app.goods.context.PackContextPurpose;
 import com.jitrace.app.goods.context.PackItemContextFactory;
@@ -77,11 +78,11 @@ class RuleDryRunJob implements JobHandler {
     @Override
     public JobResult run(JobRun run) {
         OrganisationId brand = run.organisation();
-        RuleSetRepository.StoredDraft stored = databases.readOnly(brand, ruleSets::draft);
-        if (stored.content().isEmpty()) {
+        RuleSetDraft stored = databases.readOnly(brand, ruleSets::draft);
+        if (stored.isEmpty()) {
             return new JobResult.NotDone("own-rules.no-draft", "");
         }
-        OwnRules draft = new OwnRules(0, 0, stored.file().orElseThrow());
+        OwnRules draft = new OwnRules(0, 0, stored.getFile().orElseThrow());
         OwnRules inForce =
                 databases.readOnly(brand, packItemContextFactory::packs).own();
         String party = organisationDirectory.brandParty(brand);
@@ -125,10 +126,11 @@ class RuleDryRunJob implements JobHandler {
                 steps.stream().map(ItemEvent::entry).distinct().count(),
                 steps.size() < STEPS_MAX && stock.size() < STOCK_RUNS_MAX);
         return databases.inTransaction(brand, () -> {
-            if (!ruleSets.lockDraft().content().equals(stored.content())) {
+            RuleSetDraft current = ruleSets.lockDraft();
+            if (!current.getContent().equals(stored.getContent())) {
                 return new JobResult.NotDone("own-rules.changed-meanwhile", "");
             }
-            ruleSets.storeDryRun(result);
+            current.noteDryRun(result);
             return new JobResult.Finished(Optional.empty(), "");
         });
     }

@@ -2,6 +2,7 @@ package com.jitrace.app.web.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.extension.editing.RuleSetDraftService;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.goods.recording.PlaceInput;
@@ -104,6 +105,28 @@ class OwnRulesIT {
                 .as("the sale that was in flight")
                 .contains(pumps.ref() + "/3")
                 .doesNotContain(pumps.ref() + "/0");
+    }
+
+    @Test
+    void aVersionWhoseNoteIsRefusedBecomesTheDraftAgainUntilThatIsDiscarded() {
+        ADMIN.post("rules/draft", PARTS.formatted("").replace("Pressure <b>test</b>", "Leak test"))
+                .expect(200);
+        ADMIN.post("rules/versions", Body.EMPTY).expect(200);
+        ADMIN.get("rules/versions/0").expect(404);
+        APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> {
+            Sql.of("UPDATE outbox SET state = 'REFUSED' ORDER BY id DESC LIMIT 1")
+                    .execute(session);
+            return true;
+        });
+
+        assertThat(newestVersion().getString("state")).isEqualTo("REFUSED");
+        assertThat(ADMIN.get("rules/versions/0").expect(200).text()).contains("Leak test");
+
+        BRAND.organisation.as(Role.BRAND_ADMIN, () -> {
+            APPLICATION.the(RuleSetDraftService.class).discard();
+            return true;
+        });
+        ADMIN.get("rules/versions/0").expect(404);
     }
 
     @Test

@@ -14,6 +14,7 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.spi.connector.ShopConnector;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -48,8 +49,9 @@ public class BuyerLinkSender {
     /** Returns when it has work again, in milliseconds since 1970. */
     public long run(IntegrationRoute route) {
         boolean waits = false;
-        for (ShopOrder order : unitOfWork.inTransaction(
-                () -> shopOrderRepository.dueForLinks(route.id(), unitOfWork.now(), ORDERS_PER_RUN_MAX))) {
+        for (ShopOrderEntity due : unitOfWork.inTransaction(() -> shopOrderRepository.dueForLinks(
+                route.id(), Instant.ofEpochMilli(unitOfWork.now()), ORDERS_PER_RUN_MAX))) {
+            ShopOrder order = due.snapshot();
             Optional<List<RouteFault>> refusals = submissionResultReader.decided(order.submissions());
             if (refusals.isEmpty()) {
                 waits = true;
@@ -61,7 +63,10 @@ public class BuyerLinkSender {
         }
         return waits
                 ? RouteRetrySchedule.soon(unitOfWork.now())
-                : unitOfWork.inTransaction(() -> shopOrderRepository.nextDueAt(route.id()));
+                : unitOfWork
+                        .inTransaction(() -> shopOrderRepository.nextDueAt(route.id()))
+                        .map(Instant::toEpochMilli)
+                        .orElse(Long.MAX_VALUE);
     }
 
     private void send(IntegrationRoute route, ShopOrder order) {
@@ -87,11 +92,17 @@ public class BuyerLinkSender {
         unitOfWork.inTransaction(() -> {
             routeRepository.lock(route.id());
 
-            shopOrderRepository.change(order.id(), state, faults);
-            if (state == ShopOrder.State.SOLD) {
-                shopOrderRepository.postpone(
-                        order.id(), RouteRetrySchedule.AFTER_FAILURE.retryAt(unitOfWork.now(), order.failures()));
-            }
+            shopOrderRepository.lock(order.id()).ifPresent(stored -> {
+                switch (state) {
+                    case OPEN -> stored.reopen(faults);
+                    case LINKED -> stored.noteLinksSent();
+                    default ->
+                        stored.postponeLinks(
+                                faults,
+                                Instant.ofEpochMilli(
+                                        RouteRetrySchedule.AFTER_FAILURE.retryAt(unitOfWork.now(), order.failures())));
+                }
+            });
             if (failed || mended) {
                 routeReceiptService.replace(
                         route,

@@ -78,17 +78,15 @@ public class OrderPackingService {
     }
 
     public Optional<ShopOrder> find(String id) {
-        return unitOfWork.inTransaction(() -> shopOrderRepository.find(id));
+        return unitOfWork.inTransaction(() -> shopOrderRepository.find(id).map(ShopOrderEntity::snapshot));
     }
 
     /** Takes an order off the list without a sale; false unless it is open. */
     public boolean dismiss(String id) {
         return find(id).map(order -> unitOfWork.inTransaction(() -> {
-                    boolean open = lockIfUnchanged(order);
-                    if (open) {
-                        shopOrderRepository.change(id, ShopOrder.State.CANCELLED, List.of());
-                    }
-                    return open;
+                    Optional<ShopOrderEntity> open = lockIfUnchanged(order);
+                    open.ifPresent(ShopOrderEntity::dismiss);
+                    return open.isPresent();
                 }))
                 .orElse(false);
     }
@@ -146,13 +144,14 @@ public class OrderPackingService {
                 .map(item -> site.digitalLink(item.gtin().value(), item.code().value()))
                 .toList();
         return movementService.record(checked, write -> {
-            if (!lockIfUnchanged(order)) {
+            Optional<ShopOrderEntity> open = lockIfUnchanged(order);
+            if (open.isEmpty()) {
                 return NotPacked.because("orders.not-open");
             }
             return switch (write.get()) {
                 case RecordingResult.NotRecorded not -> new NotPacked(LabelLookup.faults(not));
                 case RecordingResult.Waiting sale -> {
-                    shopOrderRepository.packed(order.id(), region, links, sale.outboxIds());
+                    open.get().pack(region, links, sale.outboxIds());
                     dueRouteTask.wake(order.routeId());
                     yield new Packed(sale);
                 }
@@ -160,9 +159,13 @@ public class OrderPackingService {
         });
     }
 
-    private boolean lockIfUnchanged(ShopOrder order) {
+    /** Empty unless it is open, and still as it was read. */
+    private Optional<ShopOrderEntity> lockIfUnchanged(ShopOrder order) {
         routeRepository.lock(order.routeId());
         return order.state() == ShopOrder.State.OPEN
-                && shopOrderRepository.find(order.id()).equals(Optional.of(order));
+                ? shopOrderRepository
+                        .lock(order.id())
+                        .filter(stored -> stored.snapshot().equals(order))
+                : Optional.empty();
     }
 }

@@ -16,6 +16,7 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.spi.connector.TradeDocument;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -97,11 +98,13 @@ public class ShopOrderIntake {
                 return newer.get();
             }
 
-            Optional<ShopOrder> known = shopOrderRepository.find(document.id());
-            DocumentResult outcome = judge(known, order, products, leftOut);
-            if (outcome.state() == DocumentResult.State.ACCEPTED
-                    && known.map(one -> one.state() == ShopOrder.State.OPEN).orElse(true)) {
-                shopOrderRepository.write(route, document, order, products, unitOfWork.now());
+            Optional<ShopOrderEntity> known = shopOrderRepository.find(document.id());
+            DocumentResult outcome = judge(known.map(ShopOrderEntity::snapshot), order, products, leftOut);
+            if (outcome.state() == DocumentResult.State.ACCEPTED) {
+                known.ifPresentOrElse(
+                        one -> one.followShop(order, products),
+                        () -> shopOrderRepository.add(new ShopOrderEntity(
+                                route.id(), document, order, products, Instant.ofEpochMilli(unitOfWork.now()))));
             }
             return routeReceiptService.replace(route, document, outcome);
         });
