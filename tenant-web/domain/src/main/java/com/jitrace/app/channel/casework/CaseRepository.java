@@ -170,7 +170,7 @@ class CaseRepository {
     }
 
     List<ProblemReport> findReports(String named) {
-        return problemReportRepository.list(Sql.of("r.id = ? OR r.reference = ?", named, named), 0, 1);
+        return problemReportRepository.newest(Sql.of("r.id = ? OR r.reference = ?", named, named), 1);
     }
 
     boolean hasReport(long id, String reportId) {

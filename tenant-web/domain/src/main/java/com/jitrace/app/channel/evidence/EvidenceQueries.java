@@ -25,6 +25,6 @@ class EvidenceQueries {
                         true,
                         "r.id IN (?)",
                         choice.reports().stream().map(Sql::ascii).toList());
-        return problemReportRepository.list(chosen, 0, EvidencePdfOptions.REPORTS_MAX);
+        return problemReportRepository.newest(chosen, EvidencePdfOptions.REPORTS_MAX);
     }
 }

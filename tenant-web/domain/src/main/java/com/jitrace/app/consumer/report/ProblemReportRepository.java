@@ -18,6 +18,8 @@ import org.hibernate.Session;
 @Dependent
 public class ProblemReportRepository {
 
+    private static final String NEWEST_FIRST = "r.reported_at DESC, r.id";
+
     private final Session session;
 
     @Inject
@@ -25,16 +27,23 @@ public class ProblemReportRepository {
         this.session = session;
     }
 
+    public List<ProblemReport> newest(Sql condition, int rowsMax) {
+        return load(ids(condition, rowsMax));
+    }
+
+    /** For programs, which count rows instead of pages. */
     public List<ProblemReport> list(Sql condition, int offset, int rowsMax) {
-        return load(ids(condition, Sql.of("LIMIT ? OFFSET ?", rowsMax, offset)));
+        return load(page(condition, NEWEST_FIRST, new ListQuery("", "", false, 1, rowsMax, offset))
+                .rows());
     }
 
     /** Unread reports come first here. */
     public ListRows<String> listed(Sql condition, ListQuery query) {
-        SqlList list = new SqlList(
-                        "r.id",
-                        Sql.of("problem_report r WHERE ?", condition),
-                        "r.status <> 'NEW', r.reported_at DESC, r.id")
+        return page(condition, "r.status <> 'NEW', " + NEWEST_FIRST, query);
+    }
+
+    private ListRows<String> page(Sql condition, String usualOrder, ListQuery query) {
+        SqlList list = new SqlList("r.id", Sql.of("problem_report r WHERE ?", condition), usualOrder)
                 .sortable("what", "r.kind")
                 .sortable("when", "r.reported_at")
                 .sortable("state", "r.status");
@@ -43,7 +52,7 @@ public class ProblemReportRepository {
 
     /** The ids of those that are not closed. */
     public List<String> unclosed(Sql condition, int rowsMax) {
-        return ids(condition.andIf(true, "r.status <> 'CLOSED'"), Sql.of("LIMIT ?", rowsMax));
+        return ids(condition.andIf(true, "r.status <> 'CLOSED'"), rowsMax);
     }
 
     long bytes() {
@@ -85,8 +94,11 @@ public class ProblemReportRepository {
         return open.stream().findFirst().map(first -> new ReportsClosedEvent(first, open.size(), now));
     }
 
-    private List<String> ids(Sql condition, Sql limit) {
-        return Sql.of("SELECT r.id FROM problem_report r WHERE ? ORDER BY r.reported_at DESC, r.id ?", condition, limit)
+    private List<String> ids(Sql condition, int rowsMax) {
+        return Sql.of(
+                        "SELECT r.id FROM problem_report r WHERE ? ORDER BY " + NEWEST_FIRST + " LIMIT ?",
+                        condition,
+                        rowsMax)
                 .texts(session);
     }
 
@@ -202,7 +214,7 @@ public class ProblemReportRepository {
                 ReportKind.FOREIGN_LINK.name(),
                 subject.serial(),
                 host);
-        return list(same, 0, 1);
+        return newest(same, 1);
     }
 
     void insert(ProblemReport problemReport) {
