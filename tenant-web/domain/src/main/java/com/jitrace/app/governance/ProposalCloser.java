@@ -30,12 +30,10 @@ class ProposalCloser {
     boolean decline(String id) {
         SignedInUser who = unitOfWork.user();
         Optional<GovernanceProposal> declined = unitOfWork.inControlDatabase(() -> {
-            GovernanceProposal proposal = proposalRepository.lock(id).orElse(null);
-            if (proposal == null || proposal.state() != GovernanceProposal.State.OPEN) {
-                return Optional.empty();
-            }
-            proposal.decline(who.accountId(), unitOfWork.now());
-            return Optional.of(proposal);
+            Optional<GovernanceProposal> open =
+                    proposalRepository.lock(id).filter(proposal -> proposal.state() == GovernanceProposal.State.OPEN);
+            open.ifPresent(proposal -> proposal.decline(who.accountId(), unitOfWork.now()));
+            return open;
         });
         declined.ifPresent(execution::undone);
         return declined.isPresent();

@@ -84,10 +84,9 @@ class ProposalSender {
     private long intoOutbox(GovernanceProposal proposal, SignedProposalStatements ballot, SignedInUser who) {
         try {
             return unitOfWork.inDatabaseOf(proposal.home(), () -> {
-                SentProposal known =
-                        proposalRepository.findSentProposal(proposal.id()).orElse(null);
-                if (known != null) {
-                    return known.outboxId();
+                Optional<SentProposal> known = proposalRepository.findSentProposal(proposal.id());
+                if (known.isPresent()) {
+                    return known.get().outboxId();
                 }
                 long row = outbox.add(
                         proposal.home(),

@@ -88,10 +88,11 @@ class ProposalSignatureCollector {
     private Optional<String> add(String id, String operator, List<String> offered, boolean offline) {
         SignedInUser who = unitOfWork.user();
         return unitOfWork.inControlDatabase(() -> {
-            GovernanceProposal proposal = proposalRepository.lock(id).orElse(null);
-            if (proposal == null) {
+            Optional<GovernanceProposal> found = proposalRepository.lock(id);
+            if (found.isEmpty()) {
                 return Optional.of("proposals.unknown");
             }
+            GovernanceProposal proposal = found.get();
             proposal.expireAt(unitOfWork.now());
             if (proposal.state() != GovernanceProposal.State.OPEN) {
                 return Optional.of("proposals.closed");

@@ -102,8 +102,10 @@ public class ApprovalService {
         return unitOfWork.inDatabaseOf(who.organisation(), () -> {
             // The lock comes before any other read, so that the second of two simultaneous decisions sees the first
             // one.
-            ApprovalRequest request = approvalRequestRepository.lock(id).orElse(null);
-            return request == null ? new NotFound() : decide(who, request, approve);
+            return approvalRequestRepository
+                    .lock(id)
+                    .map(request -> decide(who, request, approve))
+                    .orElseGet(NotFound::new);
         });
     }
 

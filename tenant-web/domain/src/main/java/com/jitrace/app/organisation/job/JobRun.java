@@ -82,8 +82,10 @@ public final class JobRun {
      * already. Call it first in a transaction whose decision is final.
      */
     public void passPointOfNoReturn() {
-        Job stored = jobRepository.lock(job.id()).orElse(null);
-        if (stored == null || !stored.isStartOf(job) || stored.isCancelAsked()) {
+        if (jobRepository
+                .lock(job.id())
+                .filter(stored -> stored.isStartOf(job) && !stored.isCancelAsked())
+                .isEmpty()) {
             throw new JobStoppedException("cancelled or taken over");
         }
     }

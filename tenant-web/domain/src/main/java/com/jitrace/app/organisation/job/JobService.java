@@ -121,16 +121,12 @@ public class JobService {
         if (!ID.matcher(id).matches()) {
             return new NotFound();
         }
-        return unitOfWork.inDatabaseOf(who.organisation(), () -> {
-            Job job = jobRepository.lock(id).orElse(null);
-            if (job == null) {
-                return new NotFound();
-            }
-            if (!isCancellableBy(job, who)) {
-                return new NotYours();
-            }
-            return cancel(job);
-        });
+        return unitOfWork.inDatabaseOf(
+                who.organisation(),
+                () -> jobRepository
+                        .lock(id)
+                        .map(job -> isCancellableBy(job, who) ? cancel(job) : new NotYours())
+                        .orElseGet(NotFound::new));
     }
 
     private Cancelling cancel(Job job) {

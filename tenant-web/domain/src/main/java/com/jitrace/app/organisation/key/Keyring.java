@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
 
@@ -27,23 +28,22 @@ public class Keyring {
 
     /** The party's signing key; the first call creates it. */
     public PartyKey partyKey(OrganisationId organisation, String partyId, OrganisationId tenant) {
-        PartyKey found = keyRepository.findPartyKey(partyId).orElse(null);
-        return found != null
-                ? found
-                : takeOver(
+        return keyRepository
+                .findPartyKey(partyId)
+                .orElseGet(() -> takeOver(
                         organisation,
                         partyId,
                         tenant,
                         OrganisationId.random(random).value(),
-                        random());
+                        random()));
     }
 
     /** Stores the key of a party that is on the chain already; repeatable. */
     public PartyKey takeOver(
             OrganisationId organisation, String partyId, OrganisationId tenant, String keyId, byte[] seed) {
-        PartyKey found = keyRepository.findPartyKey(partyId).orElse(null);
-        if (found != null) {
-            return found;
+        Optional<PartyKey> found = keyRepository.findPartyKey(partyId);
+        if (found.isPresent()) {
+            return found.get();
         }
         PartyKey added = new PartyKey(
                 partyId,
@@ -97,11 +97,10 @@ public class Keyring {
 
     /** Wraps the organisation's key, if it has one, with the present key-encryption key. */
     void rewrap(OrganisationId organisation, KeyEncryptionKey previous) {
-        OrganisationKey found =
-                keyRepository.findOrganisationKey(OrganisationKey.ONLY).orElse(null);
-        if (found != null) {
+        Optional<OrganisationKey> found = keyRepository.findOrganisationKey(OrganisationKey.ONLY);
+        if (found.isPresent()) {
             byte[] key = KeyWrapper.unwrapWithEither(
-                    previous.bytes(), kek.bytes(), found.wrapped(), organisation.value(), "organisation key", "");
+                    previous.bytes(), kek.bytes(), found.get().wrapped(), organisation.value(), "organisation key", "");
             keyRepository.setWrappedKey(
                     KeyWrapper.wrap(kek.bytes(), key, organisation.value(), "organisation key", "", random));
         }
@@ -114,10 +113,9 @@ public class Keyring {
     }
 
     private byte[] organisationKey(OrganisationId organisation) {
-        OrganisationKey found =
-                keyRepository.findOrganisationKey(OrganisationKey.ONLY).orElse(null);
-        if (found != null) {
-            return KeyWrapper.unwrap(kek.bytes(), found.wrapped(), organisation.value(), "organisation key", "");
+        Optional<OrganisationKey> found = keyRepository.findOrganisationKey(OrganisationKey.ONLY);
+        if (found.isPresent()) {
+            return KeyWrapper.unwrap(kek.bytes(), found.get().wrapped(), organisation.value(), "organisation key", "");
         }
         byte[] key = random();
         keyRepository.insert(new OrganisationKey(
