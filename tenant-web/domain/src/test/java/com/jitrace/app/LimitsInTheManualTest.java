@@ -89,7 +89,7 @@ class LimitsInTheManualTest {
                 "docs/customise/industry-packs.md; `checkStep` | {extension.PackCaller.FINDINGS_MAX} findings",
                 "docs/customise/industry-packs.md; {extension.PackAnswerWording.SECTIONS_MAX} sections, {extension.PackAnswerWording.ROWS_MAX} rows, {extension.PackAnswerWording.CHARACTERS_MAX} characters",
                 "docs/operate/security.md; | password | {organisation.credential.PasswordHasher.LENGTH_MIN} to {organisation.credential.PasswordHasher.LENGTH_MAX} characters",
-                "docs/operate/security.md; | wrong passwords for a name, from a net | {organisation.credential.FailedSignInRepository.FREE_TRIES} free",
+                "docs/operate/security.md; | wrong passwords for a name, from a net | {organisation.credential.SignInThrottle.FREE_TRIES} free",
                 "docs/operate/security.md; | invitation | works once, {organisation.account.InvitationService.VALID} days |",
                 "docs/operate/security.md; | API key | up to {organisation.account.KeyRequest.VALID_MAX} days, {organisation.account.ApiKeyService.KEYS_MAX} a person |",
                 "docs/operate/security.md; | people in an organisation | {organisation.account.TeamService.PEOPLE_MAX} |",

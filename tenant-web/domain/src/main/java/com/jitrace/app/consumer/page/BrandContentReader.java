@@ -44,7 +44,8 @@ public class BrandContentReader {
                         brandPresentationService.look(item.brand()),
                         brandPresentationService.read(item.brand(), reader),
                         shopQueries.near(verdict),
-                        hiddenCodeRangeRepository.include(item.brand(), item.ref(), item.index()),
+                        databases.readOnly(
+                                item.brand(), () -> hiddenCodeRangeRepository.include(item.ref(), item.index())),
                         vouchers.offer(verdict)))
                 .orElse(BrandContent.NONE);
     }

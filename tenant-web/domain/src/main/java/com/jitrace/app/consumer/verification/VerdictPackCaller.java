@@ -90,7 +90,8 @@ public class VerdictPackCaller {
                                 List.of(new ItemStateRun.Span(item.index(), item.index()))))
                 .stream()
                 .flatMap(group -> group.packs().stream())
-                .map(one -> one.translatedBy(values -> brandPhraseRepository.of(item.brand(), values)))
+                .map(one -> one.translatedBy(
+                        values -> databases.readOnly(item.brand(), () -> brandPhraseRepository.cached(values))))
                 .toList();
         List<PackFinding> findings = items.stream()
                 .flatMap(one -> packCaller.verdictReasons(one).stream())
@@ -145,11 +146,11 @@ public class VerdictPackCaller {
     }
 
     private List<LabelledValue> translated(OrganisationId brand, List<LabelledValue> rows, Texts reader) {
-        BrandTranslations book = brandPhraseRepository.of(
+        BrandTranslations book = databases.readOnly(
                 brand,
-                rows.stream()
+                () -> brandPhraseRepository.cached(rows.stream()
                         .flatMap(row -> Stream.of(row.label(), row.value()))
-                        .toList());
+                        .toList()));
         return rows.stream()
                 .map(row -> new LabelledValue(book.say(row.label(), reader), book.say(row.value(), reader)))
                 .toList();

@@ -1,7 +1,5 @@
 package com.jitrace.app.goods.code;
 
-import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -16,13 +14,11 @@ public class HiddenCodeRangeRepository {
 
     private record IndexRange(int first, int last) {}
 
-    private final Databases databases;
     private final QueryCache cache;
     private final Session session;
 
     @Inject
-    HiddenCodeRangeRepository(Databases databases, QueryCache cache, Session session) {
-        this.databases = databases;
+    HiddenCodeRangeRepository(QueryCache cache, Session session) {
         this.cache = cache;
         this.session = session;
     }
@@ -37,17 +33,14 @@ public class HiddenCodeRangeRepository {
                 .execute(session);
     }
 
-    public boolean include(OrganisationId brand, String ref, int index) {
+    public boolean include(String ref, int index) {
         Sql ranges = Sql.of("SELECT first_index, last_index FROM hidden_code_range WHERE ref = ?", ref);
-        return databases
-                .readOnly(
-                        brand,
-                        () -> cache.get(
-                                OF_BATCH,
-                                List.of(ref),
-                                () -> ranges.list(
-                                        session,
-                                        row -> new IndexRange(row.getInt("first_index"), row.getInt("last_index")))))
+        return cache
+                .get(
+                        OF_BATCH,
+                        List.of(ref),
+                        () -> ranges.list(
+                                session, row -> new IndexRange(row.getInt("first_index"), row.getInt("last_index"))))
                 .stream()
                 .anyMatch(range -> range.first() <= index && index <= range.last());
     }

@@ -143,7 +143,9 @@ public class ElectronicLabelFinder {
                 () -> packItemContextFactory.ofProduct(product.id(), product.gtin(), past.sheet(), clock.instant()));
         List<Optional<List<PackPageSection>>> answers = items.stream()
                 .map(item -> packCaller.electronicLabel(
-                        item.translatedBy(values -> brandPhraseRepository.of(brand, values)), wanted))
+                        item.translatedBy(
+                                values -> databases.readOnly(brand, () -> brandPhraseRepository.cached(values))),
+                        wanted))
                 .toList();
         List<Optional<String>> vintages =
                 items.stream().map(packCaller::labelVintage).toList();

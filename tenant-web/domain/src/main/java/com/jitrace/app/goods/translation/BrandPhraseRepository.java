@@ -3,8 +3,6 @@ package com.jitrace.app.goods.translation;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
-import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.BrandTranslations;
@@ -21,20 +19,18 @@ public class BrandPhraseRepository {
     private static final QueryCache.Query<BrandTranslations> BOOK =
             new QueryCache.Query<>(book -> 4 * book.toString().length(), "brand_phrase");
 
-    private final Databases databases;
     private final QueryCache cache;
     private final Session session;
 
     @Inject
-    BrandPhraseRepository(Databases databases, QueryCache cache, Session session) {
-        this.databases = databases;
+    BrandPhraseRepository(QueryCache cache, Session session) {
         this.cache = cache;
         this.session = session;
     }
 
-    /** Call it outside transactions. */
-    public BrandTranslations of(OrganisationId brand, List<String> originals) {
-        return databases.readOnly(brand, () -> cache.get(BOOK, originals, () -> read(originals)));
+    /** Like {@link #read}, through the cache. */
+    public BrandTranslations cached(List<String> originals) {
+        return cache.get(BOOK, originals, () -> read(originals));
     }
 
     public BrandTranslations read(List<String> originals) {

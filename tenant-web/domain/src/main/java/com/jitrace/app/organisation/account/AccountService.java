@@ -2,8 +2,8 @@ package com.jitrace.app.organisation.account;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.jitrace.app.organisation.credential.FailedSignInRepository;
 import com.jitrace.app.organisation.credential.PasswordHasher;
+import com.jitrace.app.organisation.credential.SignInThrottle;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -41,7 +41,7 @@ public class AccountService {
     private final Clock clock;
     private final RandomGenerator random;
     private final SecurityLog log;
-    private final FailedSignInRepository failedSignInRepository;
+    private final SignInThrottle signInThrottle;
     private final String hashOfNobody;
     private final AccountOrganisationQueries accountOrganisationQueries;
     private final AccountRepository accountRepository;
@@ -58,7 +58,7 @@ public class AccountService {
             Clock clock,
             RandomGenerator random,
             SecurityLog log,
-            FailedSignInRepository failedSignInRepository,
+            SignInThrottle signInThrottle,
             AccountOrganisationQueries accountOrganisationQueries,
             AccountRepository accountRepository,
             ApiKeyRepository apiKeyRepository,
@@ -67,7 +67,7 @@ public class AccountService {
         this.clock = clock;
         this.random = random;
         this.log = log;
-        this.failedSignInRepository = failedSignInRepository;
+        this.signInThrottle = signInThrottle;
         this.hashOfNobody = PasswordHasher.hash("nobody has this password", random);
         this.accountOrganisationQueries = accountOrganisationQueries;
         this.accountRepository = accountRepository;
@@ -107,11 +107,16 @@ public class AccountService {
         return outcome;
     }
 
+    /** Those from the subnet of this request. */
+    void forgiveWrongPasswords(String login) {
+        signInThrottle.forgive(triesName(login), RequestOrigin.current().net());
+    }
+
     /** Computes the hash between two transactions, because it would keep a database connection from others. */
     private SignIn tryPassword(String login, String password) {
         String name = triesName(login);
         String net = RequestOrigin.current().net();
-        long wait = failedSignInRepository.take(name, net);
+        long wait = signInThrottle.take(name, net);
         if (wait > 0) {
             return new WaitFirst(wait);
         }
@@ -127,7 +132,7 @@ public class AccountService {
             found.ifPresent(log::recordRefusalLater);
             return new WrongNameOrPassword();
         }
-        failedSignInRepository.forgive(name, net);
+        signInThrottle.forgive(name, net);
         return new Welcome(who.get());
     }
 

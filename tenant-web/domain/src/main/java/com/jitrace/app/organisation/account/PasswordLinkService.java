@@ -1,13 +1,11 @@
 package com.jitrace.app.organisation.account;
 
 import com.jitrace.app.organisation.background.BackgroundExecutor;
-import com.jitrace.app.organisation.credential.FailedSignInRepository;
 import com.jitrace.app.organisation.credential.PasswordHasher;
 import com.jitrace.app.organisation.credential.PasswordRule;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.mail.MailContent;
 import com.jitrace.app.organisation.mail.MailQueue;
-import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -52,9 +50,6 @@ public class PasswordLinkService {
 
     @Inject
     private BackgroundExecutor background;
-
-    @Inject
-    private FailedSignInRepository failedSignInRepository;
 
     @Inject
     PasswordLinkService(
@@ -169,9 +164,7 @@ public class PasswordLinkService {
                 }));
         who.ifPresent(person -> {
             accountService.changed(person.accountId());
-            failedSignInRepository.forgive(
-                    AccountService.triesName(login.get()),
-                    RequestOrigin.current().net());
+            accountService.forgiveWrongPasswords(login.get());
             log.record(person, SecurityEvent.Kind.PASSWORD_BY_LINK, "");
         });
         return who.isPresent() ? new Chosen(login.get()) : new NotChosen("password.link-gone");

@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.factor;
 
-import com.jitrace.app.organisation.credential.FailedSignInRepository;
 import com.jitrace.app.organisation.credential.SecretTokens;
+import com.jitrace.app.organisation.credential.SignInThrottle;
 import com.jitrace.app.organisation.key.SecretSealer;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -17,7 +17,7 @@ class SecondFactorCodes {
 
     private final UnitOfWork unitOfWork;
     private final SecretSealer secretSealer;
-    private final FailedSignInRepository failedSignInRepository;
+    private final SignInThrottle signInThrottle;
     private final RandomGenerator random;
     private final FactorRepository factorRepository;
     private final RecoveryCodes recoveryCodes;
@@ -26,13 +26,13 @@ class SecondFactorCodes {
     SecondFactorCodes(
             UnitOfWork unitOfWork,
             SecretSealer secretSealer,
-            FailedSignInRepository failedSignInRepository,
+            SignInThrottle signInThrottle,
             RandomGenerator random,
             FactorRepository factorRepository,
             RecoveryCodes recoveryCodes) {
         this.unitOfWork = unitOfWork;
         this.secretSealer = secretSealer;
-        this.failedSignInRepository = failedSignInRepository;
+        this.signInThrottle = signInThrottle;
         this.random = random;
         this.factorRepository = factorRepository;
         this.recoveryCodes = recoveryCodes;
@@ -68,7 +68,7 @@ class SecondFactorCodes {
 
     /** Counts a try of the signed-in person; false when it comes too soon after wrong ones. */
     boolean takeTry() {
-        return failedSignInRepository.take(triesName(), "") == 0;
+        return signInThrottle.take(triesName(), "") == 0;
     }
 
     /** The signed-in person's factor that has this code, which then counts no more; call {@link #takeTry} first. */
@@ -77,7 +77,7 @@ class SecondFactorCodes {
         Optional<SecondFactor> shown = unitOfWork.inControlDatabase(() -> factorRepository.ofAccount(own).stream()
                 .filter(one -> use(one, RecoveryCodes.tidy(typed)))
                 .findFirst());
-        shown.ifPresent(one -> failedSignInRepository.forgive(triesName(), ""));
+        shown.ifPresent(one -> signInThrottle.forgive(triesName(), ""));
         return shown;
     }
 

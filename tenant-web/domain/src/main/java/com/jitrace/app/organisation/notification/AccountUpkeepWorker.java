@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.background.BackgroundWork;
 import com.jitrace.app.organisation.background.NextWorkTurn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkTurn;
-import com.jitrace.app.organisation.credential.FailedSignInRepository;
+import com.jitrace.app.organisation.credential.SignInThrottle;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,15 +19,14 @@ class AccountUpkeepWorker implements BackgroundWork {
 
     private final SecurityLog log;
     private final OrganisationCloser organisationCloser;
-    private final FailedSignInRepository failedSignInRepository;
+    private final SignInThrottle signInThrottle;
     private final AtomicLong rounds = new AtomicLong();
 
     @Inject
-    AccountUpkeepWorker(
-            SecurityLog log, OrganisationCloser organisationCloser, FailedSignInRepository failedSignInRepository) {
+    AccountUpkeepWorker(SecurityLog log, OrganisationCloser organisationCloser, SignInThrottle signInThrottle) {
         this.log = log;
         this.organisationCloser = organisationCloser;
-        this.failedSignInRepository = failedSignInRepository;
+        this.signInThrottle = signInThrottle;
     }
 
     @Override
@@ -40,7 +39,7 @@ class AccountUpkeepWorker implements BackgroundWork {
         long round = rounds.getAndIncrement();
         log.writeRefusals();
         if (round % FORGETTING_EACH_ROUNDS == 0) {
-            failedSignInRepository.forgetOld();
+            signInThrottle.forgetOld();
         }
         if (round % CLOSING_EACH_ROUNDS == 0) {
             organisationCloser.round();

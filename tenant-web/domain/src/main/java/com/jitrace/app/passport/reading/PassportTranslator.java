@@ -2,6 +2,7 @@ package com.jitrace.app.passport.reading;
 
 import com.jitrace.app.extension.InstalledPackRegistry;
 import com.jitrace.app.goods.translation.BrandPhraseRepository;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.passport.version.Passport;
 import com.jitrace.app.text.BrandTranslations;
 import com.jitrace.app.text.Language;
@@ -26,9 +27,14 @@ public class PassportTranslator {
 
     private final InstalledPackRegistry installedPackRegistry;
     private final BrandPhraseRepository brandPhraseRepository;
+    private final Databases databases;
 
     @Inject
-    PassportTranslator(InstalledPackRegistry installedPackRegistry, BrandPhraseRepository brandPhraseRepository) {
+    PassportTranslator(
+            InstalledPackRegistry installedPackRegistry,
+            BrandPhraseRepository brandPhraseRepository,
+            Databases databases) {
+        this.databases = databases;
         this.installedPackRegistry = installedPackRegistry;
         this.brandPhraseRepository = brandPhraseRepository;
     }
@@ -50,10 +56,10 @@ public class PassportTranslator {
                 });
         return new PassportWords(
                 labels,
-                brandPhraseRepository.of(
+                databases.readOnly(
                         passport.subject().brand(),
-                        passport.values().stream()
+                        () -> brandPhraseRepository.cached(passport.values().stream()
                                 .map(Passport.FieldValue::value)
-                                .toList()));
+                                .toList())));
     }
 }

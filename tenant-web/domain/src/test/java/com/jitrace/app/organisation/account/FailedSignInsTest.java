@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.governance.ApplicantStatusService;
 import com.jitrace.app.governance.BrandApplicationService;
 import com.jitrace.app.governance.BrandRequest;
-import com.jitrace.app.organisation.credential.FailedSignInRepository;
+import com.jitrace.app.organisation.credential.SignInThrottle;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import java.time.Duration;
@@ -44,14 +44,14 @@ class FailedSignInsTest {
     @Test
     @Tag("mysql")
     void guessesFromManyNetsLeaveEachNetOneTryForADay() {
-        FailedSignInRepository failedSignInRepository = APPLICATION.the(FailedSignInRepository.class);
-        for (int net = 0; net <= FailedSignInRepository.ALL_NETS_TRIES_MAX; net++) {
-            assertThat(failedSignInRepository.take("many", "net " + net)).isZero();
+        SignInThrottle signInThrottle = APPLICATION.the(SignInThrottle.class);
+        for (int net = 0; net <= SignInThrottle.ALL_NETS_TRIES_MAX; net++) {
+            assertThat(signInThrottle.take("many", "net " + net)).isZero();
         }
-        assertThat(failedSignInRepository.take("many", "net 0")).isEqualTo(900);
+        assertThat(signInThrottle.take("many", "net 0")).isEqualTo(900);
         APPLICATION.clock().move(Duration.ofHours(25));
-        failedSignInRepository.forgetOld();
-        assertThat(List.of(failedSignInRepository.take("many", "net 0"), failedSignInRepository.take("many", "net 0")))
+        signInThrottle.forgetOld();
+        assertThat(List.of(signInThrottle.take("many", "net 0"), signInThrottle.take("many", "net 0")))
                 .containsOnly(0L);
     }
 
