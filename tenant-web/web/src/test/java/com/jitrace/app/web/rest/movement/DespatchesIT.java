@@ -211,7 +211,8 @@ class DespatchesIT {
         List<Despatch> toMend = BRAND.organisation.as(
                 Role.BRAND_ADMIN,
                 () -> TestApplication.running().the(DespatchQueries.class).differing(DespatchQueries.ROWS_MAX));
-        assertThat(toMend.stream().anyMatch(one -> one.number().equals(number)))
+        String id = despatch(SENDER).getString("id");
+        assertThat(toMend.stream().anyMatch(one -> one.id().equals(id)))
                 .as("it is among those to mend")
                 .isEqualTo(differences.length > 0);
     }
