@@ -1,6 +1,6 @@
 @import com.jitrace.app.text.MinuteFormat
 @param com.jitrace.app.text.Texts text
-@param com.jitrace.app.web.publicpage.trust.TrustPage page
+@param com.jitrace.app.web.publicpage.trust.ChainTrustPage page
 @param com.jitrace.app.web.template.LegalLinks legal
 @param com.jitrace.app.web.template.TemplateContext parts
 !{var network = page.network();}

@@ -5,7 +5,7 @@
   <application>
     <el-resolver>com.jitrace.app.web.console.list.MethodCacheResolver</el-resolver>
     <system-event-listener>
-      <system-event-listener-class>com.jitrace.app.web.console.list.ExportListener</system-event-listener-class>
+      <system-event-listener-class>com.jitrace.app.web.console.list.ListExportListener</system-event-listener-class>
       <system-event-class>jakarta.faces.event.PreRenderViewEvent</system-event-class>
     </system-event-listener>
   </application>

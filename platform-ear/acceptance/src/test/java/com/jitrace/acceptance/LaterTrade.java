@@ -2,7 +2,7 @@ package com.jitrace.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.ownership.OwnerRequest;
+import com.jitrace.app.consumer.ownership.SignedOwnerRequest;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.ItemName;
 import com.jitrace.chain.entry.OwnerClaimStatement;
@@ -83,8 +83,8 @@ final class LaterTrade {
     private void handOn() {
         SecretKey invitation = key(8);
         String invite = invitation.publicKey().base64();
-        long end = System.currentTimeMillis() + OwnerRequest.VALID_MAX.toMillis();
-        String request = new OwnerRequest(invite, end, "")
+        long end = System.currentTimeMillis() + SignedOwnerRequest.VALID_MAX.toMillis();
+        String request = new SignedOwnerRequest(invite, end, "")
                 .signed(
                         "offer",
                         chain(),

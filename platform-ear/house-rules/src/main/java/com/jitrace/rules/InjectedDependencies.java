@@ -37,7 +37,7 @@ public final class InjectedDependencies {
     /**
      * The beans with too many dependencies, and the exceptions that are out of date; empty if there are none.
      *
-     * @param exceptions lines like {@code GoodsPage 12}; the names have no package, so that a class can move
+     * @param exceptions lines like {@code GoodsMovementPage 12}; the names have no package, so that a class can move
      */
     public static List<String> violations(Path classes, Path exceptions) throws IOException {
         Map<String, Integer> counts = new HashMap<>();

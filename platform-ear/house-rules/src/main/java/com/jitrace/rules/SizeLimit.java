@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A limit with a list of exceptions that can only shrink. The list has one name and its size in each line, such as {@code GoodsPage 12};
+ * A limit with a list of exceptions that can only shrink. The list has one name and its size in each line, such as {@code GoodsMovementPage 12};
  * {@code #} begins a comment.
  *
  * @param unit what is counted, in the plural, for the messages

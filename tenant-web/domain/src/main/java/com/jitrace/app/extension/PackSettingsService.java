@@ -24,7 +24,7 @@ public class PackSettingsService {
     private final InstalledPackRegistry installedPackRegistry;
     private final SecurityLog log;
     private final BrandPackSettingsRepository brandPackSettingsRepository;
-    private final PackCursorRepository packCursorRepository;
+    private final PackReviewCursorRepository packReviewCursorRepository;
 
     @Inject
     PackSettingsService(
@@ -33,13 +33,13 @@ public class PackSettingsService {
             InstalledPackRegistry installedPackRegistry,
             SecurityLog log,
             BrandPackSettingsRepository brandPackSettingsRepository,
-            PackCursorRepository packCursorRepository) {
+            PackReviewCursorRepository packReviewCursorRepository) {
         this.unitOfWork = unitOfWork;
         this.enabledPackCache = enabledPackCache;
         this.installedPackRegistry = installedPackRegistry;
         this.log = log;
         this.brandPackSettingsRepository = brandPackSettingsRepository;
-        this.packCursorRepository = packCursorRepository;
+        this.packReviewCursorRepository = packReviewCursorRepository;
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
@@ -82,7 +82,7 @@ public class PackSettingsService {
                     choice.enabled() ? SecurityEvent.Kind.PACK_ON : SecurityEvent.Kind.PACK_OFF,
                     choice.pack());
             brandPackSettingsRepository.store(choice);
-            packCursorRepository.followChoices(enabledPackCache.of().own().file());
+            packReviewCursorRepository.followChoices(enabledPackCache.of().own().file());
             return new SaveResult.Stored(List.of(choice.pack()), 0, 1, List.of());
         });
     }

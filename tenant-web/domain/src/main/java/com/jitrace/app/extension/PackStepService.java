@@ -45,7 +45,7 @@ public class PackStepService {
     private final UnitOfWork unitOfWork;
     private final PartnershipService partnershipService;
     private final EnabledPackCache enabledPackCache;
-    private final PackLabelStore packLabelStore;
+    private final PackFieldLabelStore packFieldLabelStore;
     private final OrganisationDirectory organisationDirectory;
     private final CommitmentOpeningRepository commitmentOpeningRepository;
 
@@ -54,14 +54,14 @@ public class PackStepService {
             UnitOfWork unitOfWork,
             PartnershipService partnershipService,
             EnabledPackCache enabledPackCache,
-            PackLabelStore packLabelStore,
+            PackFieldLabelStore packFieldLabelStore,
             OrganisationDirectory organisationDirectory,
             CommitmentOpeningRepository commitmentOpeningRepository) {
         this.organisationDirectory = organisationDirectory;
         this.unitOfWork = unitOfWork;
         this.partnershipService = partnershipService;
         this.enabledPackCache = enabledPackCache;
-        this.packLabelStore = packLabelStore;
+        this.packFieldLabelStore = packFieldLabelStore;
         this.commitmentOpeningRepository = commitmentOpeningRepository;
     }
 
@@ -163,12 +163,12 @@ public class PackStepService {
                                     Optional.of(document.step())
                                             .filter(step -> !step.equals(event.act()))
                                             .map(step -> BilingualText.by(
-                                                    reader -> packLabelStore.ofStep(brand, step, reader))),
-                                    packLabelStore.of(
+                                                    reader -> packFieldLabelStore.ofStep(brand, step, reader))),
+                                    packFieldLabelStore.of(
                                             brand,
                                             new StepDocument(document.step(), byIsFile.getOrDefault(false, Map.of())),
                                             language),
-                                    packLabelStore.of(brand, byIsFile.getOrDefault(true, Map.of()), language));
+                                    packFieldLabelStore.of(brand, byIsFile.getOrDefault(true, Map.of()), language));
                         });
     }
 }

@@ -54,31 +54,31 @@ public class ApplicantStatusService {
     public record NotInvited(String code) implements Opening {}
 
     private final Databases databases;
-    private final ApplicationDomainValidator applicationDomainValidator;
+    private final ApplicantDomainValidator applicantDomainValidator;
     private final AccountService accountService;
     private final InvitationService invitationService;
     private final ChainGateway chain;
     private final ApplicantProductService applicantProductService;
-    private final ApplicationRepository applicationRepository;
+    private final BrandApplicationRepository brandApplicationRepository;
     private final ProposalRepository proposalRepository;
 
     @Inject
     ApplicantStatusService(
             Databases databases,
-            ApplicationDomainValidator applicationDomainValidator,
+            ApplicantDomainValidator applicantDomainValidator,
             AccountService accountService,
             InvitationService invitationService,
             ChainGateway chain,
             ApplicantProductService applicantProductService,
-            ApplicationRepository applicationRepository,
+            BrandApplicationRepository brandApplicationRepository,
             ProposalRepository proposalRepository) {
         this.applicantProductService = applicantProductService;
         this.databases = databases;
-        this.applicationDomainValidator = applicationDomainValidator;
+        this.applicantDomainValidator = applicantDomainValidator;
         this.accountService = accountService;
         this.invitationService = invitationService;
         this.chain = chain;
-        this.applicationRepository = applicationRepository;
+        this.brandApplicationRepository = brandApplicationRepository;
         this.proposalRepository = proposalRepository;
     }
 
@@ -91,7 +91,7 @@ public class ApplicantStatusService {
     public Optional<Standing> prove(String key) {
         return find(key)
                 .flatMap(found -> found.state() == BrandApplication.State.OPEN
-                        ? applicationDomainValidator.prove(found.id())
+                        ? applicantDomainValidator.prove(found.id())
                         : Optional.of(found))
                 .map(this::standing);
     }
@@ -173,6 +173,6 @@ public class ApplicantStatusService {
     }
 
     private Optional<BrandApplication> find(String key) {
-        return databases.inControlTransaction(() -> applicationRepository.findByKey(key));
+        return databases.inControlTransaction(() -> brandApplicationRepository.findByKey(key));
     }
 }

@@ -52,7 +52,7 @@ public class BrandApplication {
     @SuppressWarnings("NullAway.Init")
     protected BrandApplication() {}
 
-    BrandApplication(String id, String reference, String token, BrandRequest wish, long createdAt) {
+    BrandApplication(String id, String reference, String token, BrandApplicationForm wish, long createdAt) {
         this.id = id;
         this.reference = reference;
         this.token = token;

@@ -62,7 +62,7 @@ public class BrandApplicationService {
     private final RandomGenerator chance;
     private final TeamService teamService;
     private final CurrentUser user;
-    private final ApplicationRepository applicationRepository;
+    private final BrandApplicationRepository brandApplicationRepository;
 
     @Inject
     BrandApplicationService(
@@ -73,7 +73,7 @@ public class BrandApplicationService {
             RandomGenerator chance,
             TeamService teamService,
             CurrentUser user,
-            ApplicationRepository applicationRepository) {
+            BrandApplicationRepository brandApplicationRepository) {
         this.user = user;
         this.teamService = teamService;
         this.databases = databases;
@@ -81,7 +81,7 @@ public class BrandApplicationService {
         this.applicantMailSender = applicantMailSender;
         this.clock = clock;
         this.chance = chance;
-        this.applicationRepository = applicationRepository;
+        this.brandApplicationRepository = brandApplicationRepository;
     }
 
     /**
@@ -89,7 +89,7 @@ public class BrandApplicationService {
      *
      * @param to where the applicant wants mail about it
      */
-    public Outcome apply(BrandRequest wish, Optional<MailRecipient> to) {
+    public Outcome apply(BrandApplicationForm wish, Optional<MailRecipient> to) {
         return apply(wish, to, Optional.empty());
     }
 
@@ -104,7 +104,7 @@ public class BrandApplicationService {
 
     /** The signed-in administrator's partner organisation applies; the form's contact and sign-in name are not used. */
     @Allowed({Role.DISTRIBUTOR, Role.SUPPLIER})
-    public Outcome applyAsPartner(BrandRequest wish, Optional<MailRecipient> to) {
+    public Outcome applyAsPartner(BrandApplicationForm wish, Optional<MailRecipient> to) {
         SignedInUser admin = teamService.leader();
         String login = teamService.members().stream()
                 .filter(one -> one.id().equals(admin.accountId()))
@@ -113,7 +113,7 @@ public class BrandApplicationService {
                 .login();
         return canBecomeBrand(admin.organisation())
                 ? apply(
-                        new BrandRequest(
+                        new BrandApplicationForm(
                                 wish.legalName(),
                                 wish.registrationNumber(),
                                 wish.displayName(),
@@ -130,10 +130,10 @@ public class BrandApplicationService {
     /** False for a brand, and while the operators sign for it. */
     boolean canBecomeBrand(OrganisationId partner) {
         return organisationDirectory.ownParty(partner).isEmpty()
-                && databases.inControlTransaction(() -> applicationRepository.countProposed(partner)) == 0;
+                && databases.inControlTransaction(() -> brandApplicationRepository.countProposed(partner)) == 0;
     }
 
-    private Outcome apply(BrandRequest wish, Optional<MailRecipient> to, Optional<OrganisationId> partner) {
+    private Outcome apply(BrandApplicationForm wish, Optional<MailRecipient> to, Optional<OrganisationId> partner) {
         List<String> faults = new ArrayList<>(wish.faults());
         if (faults.isEmpty()) {
             faults.addAll(collisions(wish));
@@ -163,7 +163,7 @@ public class BrandApplicationService {
                     .from(RequestOrigin.current().net())
                     .by(partner)
                     .followedBy(SecretTokens.sha256(key));
-            applicationRepository.insert(application);
+            brandApplicationRepository.insert(application);
             to.ifPresent(recipient -> applicantMailSender.received(application, key, recipient));
             return new Applied(reference.toString(), token, key);
         });
@@ -171,7 +171,7 @@ public class BrandApplicationService {
 
     /** When the list is full, the network with the most unvalidated applications loses its oldest, so that a flood displaces only itself. */
     private boolean makeRoom() {
-        List<BrandApplication> waiting = applicationRepository.waiting();
+        List<BrandApplication> waiting = brandApplicationRepository.waiting();
         if (waiting.size() < OPEN_MAX) {
             return true;
         }
@@ -182,12 +182,12 @@ public class BrandApplicationService {
                 .stream()
                 .max(Comparator.comparingInt(List::size));
         most.ifPresent(ofNetwork ->
-                applicationRepository.deleteUnproved(ofNetwork.getFirst().id()));
+                brandApplicationRepository.deleteUnproved(ofNetwork.getFirst().id()));
         return most.isPresent();
     }
 
     /** Keys of texts about conflicts. Applicants are not public, so only the operators hear of a conflict with them. */
-    private List<String> collisions(BrandRequest wish) {
+    private List<String> collisions(BrandApplicationForm wish) {
         List<String> faults = new ArrayList<>();
         if (isOfABrand(wish.displayName())) {
             faults.add("apply.name-taken");
@@ -215,7 +215,7 @@ public class BrandApplicationService {
     }
 
     private boolean isProposed(String name) {
-        return databases.inControlTransaction(applicationRepository::proposedNames).stream()
+        return databases.inControlTransaction(brandApplicationRepository::proposedNames).stream()
                 .anyMatch(known -> ConfusableNames.confusable(known, name));
     }
 
@@ -223,6 +223,6 @@ public class BrandApplicationService {
     boolean overlapsABrand(String prefixes) {
         return organisationDirectory.all().stream()
                 .filter(known -> known.kind() == Organisation.Kind.BRAND)
-                .anyMatch(known -> BrandRequest.overlap(known.prefixes(), prefixes));
+                .anyMatch(known -> BrandApplicationForm.overlap(known.prefixes(), prefixes));
     }
 }

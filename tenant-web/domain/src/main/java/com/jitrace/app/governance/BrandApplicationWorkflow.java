@@ -17,7 +17,7 @@ class BrandApplicationWorkflow {
     private final Databases databases;
     private final ApplicantMailSender applicantMailSender;
     private final ApplicantProductService applicantProductService;
-    private final ApplicationRepository applicationRepository;
+    private final BrandApplicationRepository brandApplicationRepository;
     private final PartnerRequestRepository partnerRequestRepository;
 
     @Inject
@@ -25,33 +25,33 @@ class BrandApplicationWorkflow {
             Databases databases,
             ApplicantMailSender applicantMailSender,
             ApplicantProductService applicantProductService,
-            ApplicationRepository applicationRepository,
+            BrandApplicationRepository brandApplicationRepository,
             PartnerRequestRepository partnerRequestRepository) {
         this.applicantProductService = applicantProductService;
         this.databases = databases;
         this.applicantMailSender = applicantMailSender;
-        this.applicationRepository = applicationRepository;
+        this.brandApplicationRepository = brandApplicationRepository;
         this.partnerRequestRepository = partnerRequestRepository;
     }
 
     /** Open ones first, and among them those with a validated domain. */
     List<BrandApplication> all(int offset) {
-        return databases.inControlTransaction(() -> applicationRepository.list(offset, ROWS_MAX));
+        return databases.inControlTransaction(() -> brandApplicationRepository.list(offset, ROWS_MAX));
     }
 
     /** Those with a validated domain first, then the oldest. */
     List<BrandApplication> open() {
-        return databases.inControlTransaction(() -> applicationRepository.open(ROWS_MAX));
+        return databases.inControlTransaction(() -> brandApplicationRepository.open(ROWS_MAX));
     }
 
     Optional<BrandApplication> find(String id) {
-        return databases.inControlTransaction(() -> applicationRepository.find(id));
+        return databases.inControlTransaction(() -> brandApplicationRepository.find(id));
     }
 
     boolean move(String id, BrandApplication.State from, BrandApplication.State to) {
         return databases.inControlTransaction(() -> {
             Optional<BrandApplication> application =
-                    applicationRepository.lock(id).filter(found -> found.state() == from);
+                    brandApplicationRepository.lock(id).filter(found -> found.state() == from);
             application.ifPresent(found -> applicantMailSender.move(found, to));
             return application.isPresent();
         });
@@ -62,7 +62,7 @@ class BrandApplicationWorkflow {
         CanonicalJson content = proposal.content();
         databases.inControlTransaction(() -> {
             if (proposal.kind() == GovernanceProposal.Kind.BRAND) {
-                applicationRepository
+                brandApplicationRepository
                         .ofProposal(content)
                         .filter(found -> found.state() == BrandApplication.State.PROPOSED)
                         .ifPresent(found -> applicantMailSender.move(found, application));

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.organisation.key.KeyRepository;
+import com.jitrace.app.organisation.key.OrganisationKeyRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.EquivocationStatement;
@@ -27,16 +27,20 @@ public class EquivocationReportService {
 
     private final Outbox outbox;
     private final CurrentUser user;
-    private final KeyRepository keyRepository;
+    private final OrganisationKeyRepository organisationKeyRepository;
 
     @Inject
     EquivocationReportService(
-            ChainGateway chain, Databases databases, Outbox outbox, CurrentUser user, KeyRepository keyRepository) {
+            ChainGateway chain,
+            Databases databases,
+            Outbox outbox,
+            CurrentUser user,
+            OrganisationKeyRepository organisationKeyRepository) {
         this.chain = chain;
         this.databases = databases;
         this.outbox = outbox;
         this.user = user;
-        this.keyRepository = keyRepository;
+        this.organisationKeyRepository = organisationKeyRepository;
     }
 
     /**
@@ -54,7 +58,7 @@ public class EquivocationReportService {
                         who.organisation(),
                         () -> outbox.add(
                                 who.organisation(),
-                                keyRepository.partyKeys().stream()
+                                organisationKeyRepository.partyKeys().stream()
                                         .findFirst()
                                         .orElseThrow(() -> new IllegalStateException("the operator has no party yet"))
                                         .partyId(),

@@ -54,7 +54,7 @@ public class PartnerRequestCreator {
 
     /** The key of a text that says why the brand cannot get a new partner of this name. */
     public Optional<String> againstName(OrganisationId brand, String name) {
-        if (!BrandRequest.isName(name)) {
+        if (!BrandApplicationForm.isName(name)) {
             return Optional.of("apply.name-bad");
         } else if (brandApplicationService.isTaken(name)) {
             return Optional.of("apply.name-taken");

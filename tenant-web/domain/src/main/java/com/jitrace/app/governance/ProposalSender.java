@@ -1,7 +1,7 @@
 package com.jitrace.app.governance;
 
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.organisation.key.KeyRepository;
+import com.jitrace.app.organisation.key.OrganisationKeyRepository;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -21,7 +21,7 @@ class ProposalSender {
     private final ProposalExecution execution;
     private final ProposalReader reader;
     private final ProposalRepository proposalRepository;
-    private final KeyRepository keyRepository;
+    private final OrganisationKeyRepository organisationKeyRepository;
 
     @Inject
     ProposalSender(
@@ -30,13 +30,13 @@ class ProposalSender {
             ProposalExecution execution,
             ProposalReader reader,
             ProposalRepository proposalRepository,
-            KeyRepository keyRepository) {
+            OrganisationKeyRepository organisationKeyRepository) {
         this.unitOfWork = unitOfWork;
         this.outbox = outbox;
         this.execution = execution;
         this.reader = reader;
         this.proposalRepository = proposalRepository;
-        this.keyRepository = keyRepository;
+        this.organisationKeyRepository = organisationKeyRepository;
     }
 
     /**
@@ -107,7 +107,7 @@ class ProposalSender {
     }
 
     private String operatorParty() {
-        return keyRepository.partyKeys().stream()
+        return organisationKeyRepository.partyKeys().stream()
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("the operator has no party yet"))
                 .partyId();

@@ -60,7 +60,7 @@ public class ProposalService {
     private final ProposalSignatureCollector proposalSignatureCollector;
     private final ProposalSender proposalSender;
     private final ProposalCloser proposalCloser;
-    private final ApplicationRepository applicationRepository;
+    private final BrandApplicationRepository brandApplicationRepository;
     private final OperatorProposalValidator operatorProposalValidator;
     private final ProposalRepository proposalRepository;
 
@@ -71,7 +71,7 @@ public class ProposalService {
             ProposalSignatureCollector proposalSignatureCollector,
             ProposalSender proposalSender,
             ProposalCloser proposalCloser,
-            ApplicationRepository applicationRepository,
+            BrandApplicationRepository brandApplicationRepository,
             OperatorProposalValidator operatorProposalValidator,
             ProposalRepository proposalRepository) {
         this.unitOfWork = unitOfWork;
@@ -79,7 +79,7 @@ public class ProposalService {
         this.proposalSignatureCollector = proposalSignatureCollector;
         this.proposalSender = proposalSender;
         this.proposalCloser = proposalCloser;
-        this.applicationRepository = applicationRepository;
+        this.brandApplicationRepository = brandApplicationRepository;
         this.operatorProposalValidator = operatorProposalValidator;
         this.proposalRepository = proposalRepository;
     }
@@ -93,7 +93,7 @@ public class ProposalService {
         unitOfWork.inControlDatabase(() -> {
             proposalRepository.insert(new GovernanceProposal(id, kind, about, statements, content)
                     .by(operator, now, now + OPEN_FOR.toMillis()));
-            applicationRepository.ofProposal(content).ifPresent(answered -> answered.proposedAs(id));
+            brandApplicationRepository.ofProposal(content).ifPresent(answered -> answered.proposedAs(id));
             return true;
         });
         return signer().isPresent() && approve(id) instanceof Stands stands

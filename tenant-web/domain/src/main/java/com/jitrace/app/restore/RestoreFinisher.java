@@ -2,7 +2,7 @@ package com.jitrace.app.restore;
 
 import com.jitrace.app.consumer.availability.RestoreDataGap;
 import com.jitrace.app.consumer.availability.RestoreGapRepository;
-import com.jitrace.app.leaving.OrganisationEndService;
+import com.jitrace.app.leaving.OrganisationClosureService;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -119,7 +119,7 @@ public class RestoreFinisher {
                         .filter(SuspendedAccessKind::isInControlDatabase)
                         .forEach(kind -> suspendedAccessRepository.suspend(kind, organisation, administrators, now));
                 // an announced end cannot be undone, and may have been withdrawn after the backup
-                organisationRepository.postponeEnd(organisation, now + OrganisationEndService.NOTICE.toMillis());
+                organisationRepository.postponeEnd(organisation, now + OrganisationClosureService.NOTICE.toMillis());
             }
             return true;
         });

@@ -1,6 +1,6 @@
 package com.jitrace.app.restore;
 
-import com.jitrace.app.exchange.route.RouteRepository;
+import com.jitrace.app.exchange.route.IntegrationRouteRepository;
 import com.jitrace.app.organisation.event.EventLog;
 import com.jitrace.app.organisation.tenancy.DatabaseProvisioner;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -26,18 +26,18 @@ class RestoreNumberSkipper {
     private final DatabaseProvisioner databaseProvisioner;
     private final EventLog eventLog;
     private final Databases databases;
-    private final RouteRepository routeRepository;
+    private final IntegrationRouteRepository integrationRouteRepository;
 
     @Inject
     RestoreNumberSkipper(
             DatabaseProvisioner databaseProvisioner,
             EventLog eventLog,
             Databases databases,
-            RouteRepository routeRepository) {
+            IntegrationRouteRepository integrationRouteRepository) {
         this.databaseProvisioner = databaseProvisioner;
         this.eventLog = eventLog;
         this.databases = databases;
-        this.routeRepository = routeRepository;
+        this.integrationRouteRepository = integrationRouteRepository;
     }
 
     void skip(OrganisationId organisation, long restoredAt) {
@@ -45,7 +45,7 @@ class RestoreNumberSkipper {
         // comes first, because it migrates the database of an older backup
         eventLog.skipTo(organisation, next);
         databases.inTransaction(organisation, () -> {
-            routeRepository.skipFileNumbersTo(restoredAt / MILLIS_PER_FILE_MIN);
+            integrationRouteRepository.skipFileNumbersTo(restoredAt / MILLIS_PER_FILE_MIN);
             return true;
         });
         databaseProvisioner.raiseNextIds(

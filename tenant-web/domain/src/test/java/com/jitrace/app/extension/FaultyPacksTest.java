@@ -232,17 +232,17 @@ class FaultyPacksTest {
                         ProductAttribute.optional("height", "Height", new ValueType.WholeNumber(0, 9000))
                                 .in(new Unit("MTR", "m")),
                         ProductAttribute.optional("shaded", "Shaded", new ValueType.YesNo())));
-        new PackLabelStore(
+        new PackFieldLabelStore(
                         new InstalledPackRegistry(List.of(tea), runner, LONG),
                         databases,
-                        TestApplication.running().the(PackLabelRepository.class))
+                        TestApplication.running().the(PackFieldLabelRepository.class))
                 .start((name, work) -> {});
 
-        PackLabelStore packLabelStore = new PackLabelStore(
+        PackFieldLabelStore packFieldLabelStore = new PackFieldLabelStore(
                 new InstalledPackRegistry(List.of(), runner, LONG),
                 databases,
-                TestApplication.running().the(PackLabelRepository.class));
-        assertThat(packLabelStore.of(
+                TestApplication.running().the(PackFieldLabelRepository.class));
+        assertThat(packFieldLabelStore.of(
                         new BrandPacks(List.of(), List.of(), OwnRules.NONE),
                         Map.of("tea.height", "800", "tea.shaded", "yes"),
                         Language.CHINESE))

@@ -62,7 +62,8 @@ class BrandApplicationServiceTest {
     void aPartnerBecomesABrandWithItsPeopleAndPartnerships() {
         TestOrganisation partner = TestOrganisation.partner(APPLICATION, "Growing Trader", BRAND);
         String party = partner.party(BRAND);
-        BrandRequest wish = new BrandRequest("Grown Ltd", "", "Grown", "applying.example", "4711082", "", "", 10);
+        BrandApplicationForm wish =
+                new BrandApplicationForm("Grown Ltd", "", "Grown", "applying.example", "4711082", "", "", 10);
         Supplier<BrandApplicationService.Outcome> apply = () -> partner.as(
                 Role.DISTRIBUTOR,
                 () -> APPLICATION.the(BrandApplicationService.class).applyAsPartner(wish, Optional.empty()));
@@ -121,14 +122,15 @@ class BrandApplicationServiceTest {
         change(
                 "UPDATE application SET proved_at = 1, proved_by = 'DNS', prefixes = IF(partner_id = '', '4711083', prefixes) WHERE display_name = ?",
                 name);
-        ApplicationDecisionService applicationDecisionService = APPLICATION.the(ApplicationDecisionService.class);
+        BrandApplicationDecisionService brandApplicationDecisionService =
+                APPLICATION.the(BrandApplicationDecisionService.class);
         AdmissionService.Grant grant = new AdmissionService.Grant(
                 10, APPLICATION.clock().millis() + Duration.ofDays(365).toMillis());
         assertThat(TestOrganisation.operator(APPLICATION)
                         .as(
                                 Role.OPERATOR,
-                                () -> applicationDecisionService.propose(
-                                        applicationDecisionService.open().stream()
+                                () -> brandApplicationDecisionService.propose(
+                                        brandApplicationDecisionService.open().stream()
                                                 .filter(one -> one.displayName().equals(name))
                                                 .findFirst()
                                                 .orElseThrow()
@@ -200,7 +202,7 @@ class BrandApplicationServiceTest {
         return APPLICATION
                 .the(BrandApplicationService.class)
                 .apply(
-                        new BrandRequest(
+                        new BrandApplicationForm(
                                 name, "", name, "applying.example", "4711081", "Office", "office@applying", 1_000),
                         Optional.empty());
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.organisation.key.KeyRepository;
+import com.jitrace.app.organisation.key.OrganisationKeyRepository;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -66,6 +66,6 @@ class ProposalSenderTest {
                 APPLICATION.the(ProposalExecution.class),
                 APPLICATION.the(ProposalReader.class),
                 APPLICATION.the(ProposalRepository.class),
-                APPLICATION.the(KeyRepository.class));
+                APPLICATION.the(OrganisationKeyRepository.class));
     }
 }

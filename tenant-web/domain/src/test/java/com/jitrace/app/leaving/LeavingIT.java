@@ -54,7 +54,8 @@ class LeavingIT {
     private static final String PASSWORD = "a password of a test";
 
     private final DataExportService dataExportService = APPLICATION.the(DataExportService.class);
-    private final OrganisationEndService organisationEndService = APPLICATION.the(OrganisationEndService.class);
+    private final OrganisationClosureService organisationClosureService =
+            APPLICATION.the(OrganisationClosureService.class);
     private final AccountService accountService = APPLICATION.the(AccountService.class);
     private final Databases databases = APPLICATION.the(Databases.class);
 
@@ -149,15 +150,15 @@ class LeavingIT {
         ProblemReport.Subject subject = new ProblemReport.Subject(brand.gtin(1), code(ref), "OPEN");
         String earlier = report(subject);
 
-        assertThat(brand.as(Role.BRAND_ADMIN, () -> organisationEndService.announce("Closing")))
+        assertThat(brand.as(Role.BRAND_ADMIN, () -> organisationClosureService.announce("Closing")))
                 .isFalse();
         assertThat(brand.as(
                         Role.BRAND_ADMIN,
-                        () -> organisationEndService.announce(brand.name().toLowerCase(Locale.ROOT))))
+                        () -> organisationClosureService.announce(brand.name().toLowerCase(Locale.ROOT))))
                 .isTrue();
         assertThat(brand.as(Role.BRAND_USER, APPLICATION.the(Notifications.class)::unseen))
                 .hasSize(1);
-        pass(OrganisationEndService.NOTICE.minusHours(1));
+        pass(OrganisationClosureService.NOTICE.minusHours(1));
         assertThat(accountService.signIn(login, PASSWORD)).isInstanceOf(AccountService.Welcome.class);
         pass(Duration.ofHours(1));
 
@@ -212,13 +213,13 @@ class LeavingIT {
         assertThat(files.get("proofs/told.jsonl")).contains(wine.ref());
         assertThat(String.join("", files.values())).doesNotContain(wine.code(0));
 
-        gone.as(Role.DISTRIBUTOR, () -> organisationEndService.announce(gone.name()));
+        gone.as(Role.DISTRIBUTOR, () -> organisationClosureService.announce(gone.name()));
         wine.asShop(() -> {
-            assertThat(organisationEndService.announce(wine.shop().name())).isTrue();
-            organisationEndService.withdraw();
+            assertThat(organisationClosureService.announce(wine.shop().name())).isTrue();
+            organisationClosureService.withdraw();
             return true;
         });
-        pass(OrganisationEndService.NOTICE);
+        pass(OrganisationClosureService.NOTICE);
         assertThat(ship.apply(1)).isInstanceOf(RecordingResult.NotRecorded.class);
         wine.ship(wine.items(1, 1));
     }

@@ -4,21 +4,21 @@ import static com.jitrace.app.organisation.account.ApiKeyScope.ALL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.app.exchange.route.RouteControlService;
-import com.jitrace.app.exchange.route.RouteForm;
-import com.jitrace.app.exchange.route.RouteService;
+import com.jitrace.app.exchange.route.IntegrationRouteControlService;
+import com.jitrace.app.exchange.route.IntegrationRouteForm;
+import com.jitrace.app.exchange.route.IntegrationRouteService;
 import com.jitrace.app.exchange.webhook.WebhookForm;
 import com.jitrace.app.exchange.webhook.WebhookService;
 import com.jitrace.app.goods.code.CodeDownloadService;
 import com.jitrace.app.goods.code.CodeExportService;
 import com.jitrace.app.governance.support.SupportGrantService;
-import com.jitrace.app.leaving.OrganisationEndService;
+import com.jitrace.app.leaving.OrganisationClosureService;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.ApiKeyAuthenticator;
 import com.jitrace.app.organisation.account.ApiKeyService;
+import com.jitrace.app.organisation.account.ApiKeySettings;
 import com.jitrace.app.organisation.account.InvitationService;
-import com.jitrace.app.organisation.account.KeyRequest;
 import com.jitrace.app.organisation.account.OwnPasswordService;
 import com.jitrace.app.organisation.account.PasswordLinkService;
 import com.jitrace.app.organisation.account.PasswordResetService;
@@ -110,7 +110,8 @@ class AccessAfterRestoreIT extends RestoreFixture {
     void connectionsWaitAndThoseThatWereOffStayOff() throws Exception {
         WebhookService webhookService = APPLICATION.the(WebhookService.class);
         PassportGrantService passportGrantService = APPLICATION.the(PassportGrantService.class);
-        RouteControlService routeControlService = APPLICATION.the(RouteControlService.class);
+        IntegrationRouteControlService integrationRouteControlService =
+                APPLICATION.the(IntegrationRouteControlService.class);
         SignOnService signOnService = APPLICATION.the(SignOnService.class);
         try (TestReceiver receiver = new TestReceiver()) {
             WebhookForm form = new WebhookForm("ERP", receiver.url(), List.of(InstallationRestoredEvent.TYPE));
@@ -118,9 +119,9 @@ class AccessAfterRestoreIT extends RestoreFixture {
             asAdmin(() -> webhookService.switchOff(((WebhookService.Added) webhookService.add(form)).id()));
             asAdmin(() -> passportGrantService.grant("Customs", "AUTHORITY", "", 9));
             assertThat(asAdmin(() -> APPLICATION
-                            .the(RouteService.class)
-                            .save("", new RouteForm("Events", "epcis-in", "FOLDER", "", 5, Map.of()))))
-                    .isInstanceOf(RouteService.Saved.class);
+                            .the(IntegrationRouteService.class)
+                            .save("", new IntegrationRouteForm("Events", "epcis-in", "FOLDER", "", 5, Map.of()))))
+                    .isInstanceOf(IntegrationRouteService.Saved.class);
             assertThat(asAdmin(() -> APPLICATION
                             .the(SignOnSettingsService.class)
                             .connect(new IdentityProvider(
@@ -138,7 +139,7 @@ class AccessAfterRestoreIT extends RestoreFixture {
             APPLICATION.sendWebhooks();
             assertThat(receiver.take()).isEmpty();
             assertThat(asAdmin(() -> passportGrantService.list("", 0))).isEmpty();
-            assertThat(asAdmin(routeControlService::all))
+            assertThat(asAdmin(integrationRouteControlService::all))
                     .singleElement()
                     .matches(route -> route.state().paused());
             assertThatThrownBy(() -> signOnService.begin(brand.id(), "attempt"))
@@ -153,17 +154,17 @@ class AccessAfterRestoreIT extends RestoreFixture {
                     .singleElement()
                     .matches(call -> call.body().contains("\"backupAt\":" + backup.toEpochMilli()));
             assertThat(asAdmin(() -> passportGrantService.list("", 0))).hasSize(1);
-            assertThat(asAdmin(routeControlService::all))
+            assertThat(asAdmin(integrationRouteControlService::all))
                     .noneMatch(route -> route.state().paused());
             assertThat(signOnService.begin(brand.id(), "attempt")).hasParameter("state");
-            asAdmin(() -> routeControlService.delete(
-                    routeControlService.all().getFirst().id()));
+            asAdmin(() -> integrationRouteControlService.delete(
+                    integrationRouteControlService.all().getFirst().id()));
         }
     }
 
     @Test
     void linksEndAlsoWhenKeysAreKeptAndAnAnnouncedEndGetsItsTimeAgain() throws SQLException {
-        OrganisationEndService organisationEndService = APPLICATION.the(OrganisationEndService.class);
+        OrganisationClosureService organisationClosureService = APPLICATION.the(OrganisationClosureService.class);
         SignedInUser clerk = colleague("clerk", Role.CLERK);
         String key = key(clerk, "till");
         String invitation = TestPeople.invite(admin, "invited@" + brand.id(), Role.CLERK);
@@ -172,8 +173,8 @@ class AccessAfterRestoreIT extends RestoreFixture {
                 .token();
         String codes = linkToCodes();
         asAdmin(() -> APPLICATION.the(SupportGrantService.class).grant(1));
-        asAdmin(() -> organisationEndService.announce(brand.name()));
-        long end = asAdmin(organisationEndService::readEnd);
+        asAdmin(() -> organisationClosureService.announce(brand.name()));
+        long end = asAdmin(organisationClosureService::readEnd);
 
         restore(true, Optional.empty());
 
@@ -186,7 +187,7 @@ class AccessAfterRestoreIT extends RestoreFixture {
                         "SELECT ends_at FROM support_grant WHERE organisation_id = ?",
                         brand.id().value())::texts))
                 .isEmpty();
-        assertThat(asAdmin(organisationEndService::readEnd)).isGreaterThan(end);
+        assertThat(asAdmin(organisationClosureService::readEnd)).isGreaterThan(end);
     }
 
     @Test
@@ -278,7 +279,7 @@ class AccessAfterRestoreIT extends RestoreFixture {
 
     private String key(SignedInUser of, String label) {
         return APPLICATION
-                .as(of, () -> apiKeyService.create(new KeyRequest(label, Set.of(ALL), Duration.ofDays(9))))
+                .as(of, () -> apiKeyService.create(new ApiKeySettings(label, Set.of(ALL), Duration.ofDays(9))))
                 .orElseThrow();
     }
 

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictService;
-import com.jitrace.app.exchange.route.RouteControlService;
-import com.jitrace.app.exchange.route.RouteForm;
-import com.jitrace.app.exchange.route.RouteService;
+import com.jitrace.app.exchange.route.IntegrationRouteControlService;
+import com.jitrace.app.exchange.route.IntegrationRouteForm;
+import com.jitrace.app.exchange.route.IntegrationRouteService;
 import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.background.WorkKind;
@@ -59,14 +59,15 @@ class RestoreIT extends RestoreFixture {
 
     @Test
     void noNameOfAnOutgoingFileIsUsedTwice() throws Exception {
-        RouteControlService routeControlService = APPLICATION.the(RouteControlService.class);
+        IntegrationRouteControlService integrationRouteControlService =
+                APPLICATION.the(IntegrationRouteControlService.class);
         asAdmin(() -> APPLICATION
-                .the(RouteService.class)
+                .the(IntegrationRouteService.class)
                 .save(
                         "",
-                        new RouteForm(
+                        new IntegrationRouteForm(
                                 "Stock", "tables-out", "FOLDER", "", 5, Map.of("table", "stock", "format", "csv"))));
-        String route = asAdmin(routeControlService::all).getFirst().id();
+        String route = asAdmin(integrationRouteControlService::all).getFirst().id();
         brand.codes(brand.product("In stock"), 2);
         List<String> dump = dump(database(brand.id()), "route");
         for (int round = 0; round < 2; round++) {
@@ -79,7 +80,7 @@ class RestoreIT extends RestoreFixture {
         }
 
         assertThat(column("SELECT DISTINCT name FROM route_receipt")).hasSize(2);
-        asAdmin(() -> routeControlService.delete(route));
+        asAdmin(() -> integrationRouteControlService.delete(route));
     }
 
     @Test

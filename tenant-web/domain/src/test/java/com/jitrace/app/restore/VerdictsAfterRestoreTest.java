@@ -8,7 +8,7 @@ import com.jitrace.app.consumer.ownership.OwnerScenes;
 import com.jitrace.app.consumer.ownership.TestOwner;
 import com.jitrace.app.consumer.push.PushIdentity;
 import com.jitrace.app.consumer.push.TestPushService;
-import com.jitrace.app.consumer.reportpdf.VerdictCaptureService;
+import com.jitrace.app.consumer.reportpdf.VerdictSnapshotService;
 import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.consumer.verification.VerdictWording;
@@ -214,7 +214,7 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
             assertThat(notesOn(owner.code())).singleElement().asString().contains("a warning may be missing");
             assertThat(scanned(goods.code(1)).verdict().state()).isEqualTo(VerdictState.OPEN);
             assertThat(APPLICATION
-                            .the(VerdictCaptureService.class)
+                            .the(VerdictSnapshotService.class)
                             .fix(Optional.empty(), goods.code(1), CheckLocation.named("DE-HH"), Language.ENGLISH)
                             .seen())
                     .as("a report keeps what the page said")

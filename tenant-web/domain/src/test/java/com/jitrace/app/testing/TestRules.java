@@ -2,8 +2,8 @@ package com.jitrace.app.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.extension.editing.RuleSetAnchorTask;
 import com.jitrace.app.extension.editing.RuleSetDraftService;
-import com.jitrace.app.extension.editing.RuleSetNoteTask;
 import com.jitrace.app.extension.editing.RuleSetPublicationService;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.table.SaveResult;
@@ -29,6 +29,6 @@ public final class TestRules {
         application.settleAndPublish();
         assertThat(application.as(administrator, publication::publish)).isInstanceOf(SaveResult.Stored.class);
         application.settleAndPublish();
-        application.the(RuleSetNoteTask.class).run(administrator.organisation());
+        application.the(RuleSetAnchorTask.class).run(administrator.organisation());
     }
 }

@@ -13,15 +13,15 @@ import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.supply.decision.ScanRequest;
-import com.jitrace.app.supply.gate.GateRequest;
+import com.jitrace.app.supply.decision.GateScanInput;
+import com.jitrace.app.supply.gate.GateSettingsInput;
 import com.jitrace.app.supply.gate.SamplingPlan;
-import com.jitrace.app.supply.part.AllotmentService;
 import com.jitrace.app.supply.part.CaseLabel;
 import com.jitrace.app.supply.part.CaseLabelService;
-import com.jitrace.app.supply.part.CodeDrawService;
+import com.jitrace.app.supply.part.CodeAllotmentService;
 import com.jitrace.app.supply.part.PartPackingService;
 import com.jitrace.app.supply.part.SpecificationService;
+import com.jitrace.app.supply.part.SupplierCodeOrderService;
 import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.supply.receiving.GateScanService;
 import com.jitrace.app.supply.receiving.ReceivingGateService;
@@ -85,9 +85,12 @@ public final class TestWorks {
                                 now,
                                 now + Duration.ofDays(300).toMillis())));
         application.settle();
-        admin(AllotmentService.class, allotmentService -> allotmentService.grant(supplierParty, seal, seals));
-        ref = ((CodeDrawService.Drawn) supplier(
-                        CodeDrawService.class, codeDrawService -> codeDrawService.draw(supplierParty, seal, seals)))
+        admin(
+                CodeAllotmentService.class,
+                codeAllotmentService -> codeAllotmentService.grant(supplierParty, seal, seals));
+        ref = ((SupplierCodeOrderService.Drawn) supplier(
+                        SupplierCodeOrderService.class,
+                        supplierCodeOrderService -> supplierCodeOrderService.draw(supplierParty, seal, seals)))
                 .ref();
         application.settle();
         codes = codes(ref, seals);
@@ -179,13 +182,13 @@ public final class TestWorks {
         return ((ReceivingGateService.Opened) admin(
                         ReceivingGateService.class,
                         receivingGateService -> receivingGateService.open(
-                                new GateRequest("Dock", "DE-BW", "", Set.of(seal), sampling))))
+                                new GateSettingsInput("Dock", "DE-BW", "", Set.of(seal), sampling))))
                 .gate();
     }
 
     /** @param thickness "" = not measured */
-    public static ScanRequest request(String seen, String thickness, ScanRequest.Offline offline) {
-        return new ScanRequest(
+    public static GateScanInput request(String seen, String thickness, GateScanInput.Offline offline) {
+        return new GateScanInput(
                 Optional.empty(),
                 seen,
                 Optional.empty(),
@@ -194,7 +197,7 @@ public final class TestWorks {
     }
 
     /** The answer in words, like "QUARANTINE [ON_HOLD]" or "MEASURE". */
-    public String scan(String gate, ScanRequest scan) {
+    public String scan(String gate, GateScanInput scan) {
         return clerk(GateScanService.class, gateScanService -> gateScanService.scan(gate, List.of(scan)))
                                 .getFirst()
                         instanceof GateScanService.Decided decided
@@ -203,11 +206,11 @@ public final class TestWorks {
     }
 
     public String scan(String gate, String seen) {
-        return scan(gate, ScanRequest.of(seen));
+        return scan(gate, GateScanInput.of(seen));
     }
 
     public String measure(String gate, int index, String thickness) {
-        return scan(gate, request(code(index), thickness, ScanRequest.Offline.NOTHING));
+        return scan(gate, request(code(index), thickness, GateScanInput.Offline.NOTHING));
     }
 
     /** The party that has the seal in stock by the chain's own state; "" while it is on its way. */

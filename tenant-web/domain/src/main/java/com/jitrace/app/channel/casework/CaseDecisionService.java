@@ -31,7 +31,7 @@ public class CaseDecisionService {
     private final EventPublisher eventPublisher;
     private final CodeCheckViewService codeCheckViewService;
     private final AlertRepository alertRepository;
-    private final CaseLogRepository caseLogRepository;
+    private final CaseTimelineRepository caseTimelineRepository;
     private final CheckHistoryRepository checkHistoryRepository;
 
     @Inject
@@ -41,14 +41,14 @@ public class CaseDecisionService {
             EventPublisher eventPublisher,
             CodeCheckViewService codeCheckViewService,
             AlertRepository alertRepository,
-            CaseLogRepository caseLogRepository,
+            CaseTimelineRepository caseTimelineRepository,
             CheckHistoryRepository checkHistoryRepository) {
         this.unitOfWork = unitOfWork;
         this.log = log;
         this.eventPublisher = eventPublisher;
         this.codeCheckViewService = codeCheckViewService;
         this.alertRepository = alertRepository;
-        this.caseLogRepository = caseLogRepository;
+        this.caseTimelineRepository = caseTimelineRepository;
         this.checkHistoryRepository = checkHistoryRepository;
     }
 
@@ -131,7 +131,7 @@ public class CaseDecisionService {
         if (decision == CaseDecision.CONFIRMED || decision == CaseDecision.COPIED) {
             alertRepository.namePartner(id);
         }
-        caseLogRepository.add(
+        caseTimelineRepository.add(
                 id,
                 new CaseTimelineEntry(
                         CaseStepKind.DECIDED, unitOfWork.user().displayName(), decision.name(), words, now));

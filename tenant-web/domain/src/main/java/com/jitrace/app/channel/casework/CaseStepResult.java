@@ -27,6 +27,6 @@ public enum CaseStepResult {
                 "case.outcome." + name(),
                 CaseTimelineEntry.WORDS_CHARACTERS_MAX,
                 CaseworkService.PHOTOS_MAX,
-                CaseLogRepository.ENTRIES_MAX);
+                CaseTimelineRepository.ENTRIES_MAX);
     }
 }

@@ -28,8 +28,8 @@ public class CaseViewService {
     private final AccountService accountService;
     private final AlertRepository alertRepository;
     private final CaseFactQueries.Factory caseFactQueriesFactory;
-    private final CaseLogRepository caseLogRepository;
-    private final CaseRepository caseRepository;
+    private final CaseTimelineRepository caseTimelineRepository;
+    private final CaseAttachmentRepository caseAttachmentRepository;
     private final ProblemReportRepository problemReportRepository;
     private final CheckHistoryRepository checkHistoryRepository;
 
@@ -39,16 +39,16 @@ public class CaseViewService {
             AccountService accountService,
             AlertRepository alertRepository,
             CaseFactQueries.Factory caseFactQueriesFactory,
-            CaseLogRepository caseLogRepository,
-            CaseRepository caseRepository,
+            CaseTimelineRepository caseTimelineRepository,
+            CaseAttachmentRepository caseAttachmentRepository,
             ProblemReportRepository problemReportRepository,
             CheckHistoryRepository checkHistoryRepository) {
         this.unitOfWork = unitOfWork;
         this.accountService = accountService;
         this.alertRepository = alertRepository;
         this.caseFactQueriesFactory = caseFactQueriesFactory;
-        this.caseLogRepository = caseLogRepository;
-        this.caseRepository = caseRepository;
+        this.caseTimelineRepository = caseTimelineRepository;
+        this.caseAttachmentRepository = caseAttachmentRepository;
         this.problemReportRepository = problemReportRepository;
         this.checkHistoryRepository = checkHistoryRepository;
     }
@@ -65,7 +65,7 @@ public class CaseViewService {
             return unitOfWork.inTransaction(() -> new CaseFile(
                     alert,
                     assignee,
-                    caseLogRepository.entriesOf(id),
+                    caseTimelineRepository.entriesOf(id),
                     checkHistoryRepository.of(goods.ref(), goods.index(), unitOfWork.now()),
                     caseFactQueriesFactory.create(alert, unitOfWork.now()).way()));
         });
@@ -80,28 +80,29 @@ public class CaseViewService {
 
     /** A page of the case's reports. */
     public Optional<ListRows<ProblemReport>> page(long id, ListQuery query) {
-        return of(id, facts -> caseRepository.reportIds(facts, query))
+        return of(id, facts -> caseAttachmentRepository.reportIds(facts, query))
                 .map(found -> found.load(ids -> unitOfWork.inTransaction(() -> problemReportRepository.load(ids))));
     }
 
     /** The case's reports after the first {@code offset}, newest first. */
     public Optional<List<ProblemReport>> list(long id, int offset, int rowsMax) {
-        return of(id, facts -> caseRepository.reports(facts, offset, rowsMax));
+        return of(id, facts -> caseAttachmentRepository.reports(facts, offset, rowsMax));
     }
 
     /** The ids of the case's reports that are not closed and had come by this time. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public List<String> unclosedReports(long id, long until) {
-        return of(id, facts -> caseRepository.unclosedReports(facts, until)).orElse(List.of());
+        return of(id, facts -> caseAttachmentRepository.unclosedReports(facts, until))
+                .orElse(List.of());
     }
 
     /** The cases that a report raised or was attached to, oldest first. */
     public List<Long> list(String report) {
-        return unitOfWork.inTransaction(() -> caseRepository.casesOfReport(report));
+        return unitOfWork.inTransaction(() -> caseAttachmentRepository.casesOfReport(report));
     }
 
     /** One of the case's photos. */
     public Optional<ReencodedPhoto> one(long id, String hash) {
-        return unitOfWork.inTransaction(() -> caseRepository.findPhoto(id, hash));
+        return unitOfWork.inTransaction(() -> caseAttachmentRepository.findPhoto(id, hash));
     }
 }

@@ -29,8 +29,8 @@ public class CaseworkService {
     private final AccountService accountService;
     private final EventPublisher eventPublisher;
     private final AlertRepository alertRepository;
-    private final CaseLogRepository caseLogRepository;
-    private final CaseRepository caseRepository;
+    private final CaseTimelineRepository caseTimelineRepository;
+    private final CaseAttachmentRepository caseAttachmentRepository;
 
     @Inject
     CaseworkService(
@@ -38,14 +38,14 @@ public class CaseworkService {
             AccountService accountService,
             EventPublisher eventPublisher,
             AlertRepository alertRepository,
-            CaseLogRepository caseLogRepository,
-            CaseRepository caseRepository) {
+            CaseTimelineRepository caseTimelineRepository,
+            CaseAttachmentRepository caseAttachmentRepository) {
         this.unitOfWork = unitOfWork;
         this.accountService = accountService;
         this.eventPublisher = eventPublisher;
         this.alertRepository = alertRepository;
-        this.caseLogRepository = caseLogRepository;
-        this.caseRepository = caseRepository;
+        this.caseTimelineRepository = caseTimelineRepository;
+        this.caseAttachmentRepository = caseAttachmentRepository;
     }
 
     /** Those to whom a case can be given, by name. */
@@ -66,13 +66,13 @@ public class CaseworkService {
         if (colleague.isEmpty() && !account.isEmpty()) {
             return CaseStepResult.NO_COLLEAGUE;
         }
-        return unitOfWork.inTransaction(() -> caseLogRepository.step(id, alert -> {
+        return unitOfWork.inTransaction(() -> caseTimelineRepository.step(id, alert -> {
             if (!alert.isOpen()) {
                 return CaseStepResult.ALREADY_DECIDED;
             } else if (!alert.assignee().equals(account)) {
                 alertRepository.assign(id, account, unitOfWork.now());
                 if (colleague.isPresent()) {
-                    caseRepository.takeUp(id);
+                    caseAttachmentRepository.takeUp(id);
                 }
                 long entry = add(
                         id,
@@ -92,7 +92,7 @@ public class CaseworkService {
         if (!CaseTimelineEntry.areWords(words)) {
             return CaseStepResult.WORDS;
         }
-        return unitOfWork.inTransaction(() -> caseLogRepository.step(id, alert -> {
+        return unitOfWork.inTransaction(() -> caseTimelineRepository.step(id, alert -> {
             add(id, CaseStepKind.NOTE, "", words);
             return CaseStepResult.DONE;
         }));
@@ -107,14 +107,14 @@ public class CaseworkService {
         }
         byte[] jpeg = photo.get().jpeg();
         String hash = Hash.over(jpeg).hex();
-        return unitOfWork.inTransaction(() -> caseLogRepository.step(id, alert -> {
-            List<String> stored = caseRepository.photoHashes(id);
+        return unitOfWork.inTransaction(() -> caseTimelineRepository.step(id, alert -> {
+            List<String> stored = caseAttachmentRepository.photoHashes(id);
             if (stored.contains(hash)) {
                 return CaseStepResult.DONE;
             } else if (stored.size() >= PHOTOS_MAX) {
                 return CaseStepResult.TOO_MANY_PHOTOS;
             }
-            caseRepository.insertPhoto(id, hash, jpeg, unitOfWork.now());
+            caseAttachmentRepository.insertPhoto(id, hash, jpeg, unitOfWork.now());
             add(id, CaseStepKind.PHOTO, hash, caption);
             return CaseStepResult.DONE;
         }));
@@ -123,14 +123,14 @@ public class CaseworkService {
     /** @param report the id or the reference of a consumer's report */
     public CaseStepResult attach(long id, String report) {
         String named = AsciiColumn.searchValue(report.strip());
-        return unitOfWork.inTransaction(() -> caseLogRepository.step(id, alert -> {
-            List<ProblemReport> found = caseRepository.findReports(named);
+        return unitOfWork.inTransaction(() -> caseTimelineRepository.step(id, alert -> {
+            List<ProblemReport> found = caseAttachmentRepository.findReports(named);
             if (found.isEmpty()) {
                 return CaseStepResult.NO_REPORT;
             }
             String reportId = found.getFirst().id();
-            if (!caseRepository.hasReport(id, reportId)) {
-                caseRepository.attachReport(id, reportId);
+            if (!caseAttachmentRepository.hasReport(id, reportId)) {
+                caseAttachmentRepository.attachReport(id, reportId);
                 add(id, CaseStepKind.REPORT, found.getFirst().reference(), "");
             }
             return CaseStepResult.DONE;
@@ -138,7 +138,7 @@ public class CaseworkService {
     }
 
     private long add(long id, CaseStepKind step, String subject, String words) {
-        return caseLogRepository.add(
+        return caseTimelineRepository.add(
                 id, new CaseTimelineEntry(step, unitOfWork.user().displayName(), subject, words, unitOfWork.now()));
     }
 }

@@ -28,7 +28,7 @@ class ReportAlertListener implements DomainEventListener {
     private final AlertRecorder alertRecorder;
     private final ReadModelQueries readModelQueries;
     private final AlertRepository alertRepository;
-    private final CaseRepository caseRepository;
+    private final CaseAttachmentRepository caseAttachmentRepository;
     private final ProblemReportRepository problemReportRepository;
     private final PartnershipRepository partnershipRepository;
 
@@ -38,14 +38,14 @@ class ReportAlertListener implements DomainEventListener {
             AlertRecorder alertRecorder,
             ReadModelQueries readModelQueries,
             AlertRepository alertRepository,
-            CaseRepository caseRepository,
+            CaseAttachmentRepository caseAttachmentRepository,
             ProblemReportRepository problemReportRepository,
             PartnershipRepository partnershipRepository) {
         this.databases = databases;
         this.alertRecorder = alertRecorder;
         this.readModelQueries = readModelQueries;
         this.alertRepository = alertRepository;
-        this.caseRepository = caseRepository;
+        this.caseAttachmentRepository = caseAttachmentRepository;
         this.problemReportRepository = problemReportRepository;
         this.partnershipRepository = partnershipRepository;
     }
@@ -79,17 +79,18 @@ class ReportAlertListener implements DomainEventListener {
     private boolean isNew(ProblemReport report) {
         return !report.productId().isEmpty()
                 && report.status() != ReportStatus.CLOSED
-                && !caseRepository.hasRaised(report.id());
+                && !caseAttachmentRepository.hasRaised(report.id());
     }
 
     /** The subject ends with the first report's reference, so that a report after a decision begins a new case with figures of its own. */
     private void raise(ProblemReport report) {
         String partner = partner(report);
         String group = report.words().kind() + "/" + partner + "/" + report.productId() + "/";
-        CaseRepository.OpenAlert open =
-                caseRepository.lockOpenAlert(group).orElse(new CaseRepository.OpenAlert(0, group + report.reference()));
-        PartnerReportCount tally = caseRepository.tallyWith(open.id(), report);
-        List<String> places = caseRepository.regionsWith(open.id(), report);
+        CaseAttachmentRepository.OpenAlert open = caseAttachmentRepository
+                .lockOpenAlert(group)
+                .orElse(new CaseAttachmentRepository.OpenAlert(0, group + report.reference()));
+        PartnerReportCount tally = caseAttachmentRepository.tallyWith(open.id(), report);
+        List<String> places = caseAttachmentRepository.regionsWith(open.id(), report);
         AlertFinding finding = new AlertFinding(
                 AlertKind.CONSUMER_REPORT,
                 open.subject(),
@@ -101,9 +102,9 @@ class ReportAlertListener implements DomainEventListener {
         alertRecorder
                 .raise(tally.isCorroborated() ? finding : finding.uncorroborated())
                 .ifPresent(alert -> {
-                    caseRepository.markReportRaised(alert.id(), report.id());
+                    caseAttachmentRepository.markReportRaised(alert.id(), report.id());
                     // only then does the item's page change unasked; a second source about another item is not enough
-                    if (!report.ref().isEmpty() && caseRepository.countSourcesOfItem(open.id(), report) > 1) {
+                    if (!report.ref().isEmpty() && caseAttachmentRepository.countSourcesOfItem(open.id(), report) > 1) {
                         alertRepository.addCode(alert.id(), report.ref(), report.itemIndex());
                     }
                 });
@@ -121,6 +122,8 @@ class ReportAlertListener implements DomainEventListener {
     }
 
     private void endAnswered() {
-        caseRepository.answeredSubjects().forEach(subject -> alertRecorder.end(AlertKind.CONSUMER_REPORT, subject));
+        caseAttachmentRepository
+                .answeredSubjects()
+                .forEach(subject -> alertRecorder.end(AlertKind.CONSUMER_REPORT, subject));
     }
 }

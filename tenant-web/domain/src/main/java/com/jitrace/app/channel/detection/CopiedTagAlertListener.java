@@ -25,18 +25,18 @@ class CopiedTagAlertListener implements DomainEventListener {
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
     private final AlertRecorder alertRecorder;
-    private final BrandGoodsQueries brandGoodsQueries;
+    private final AlertNameQueries alertNameQueries;
 
     @Inject
     CopiedTagAlertListener(
             Databases databases,
             ReadModelQueries readModelQueries,
             AlertRecorder alertRecorder,
-            BrandGoodsQueries brandGoodsQueries) {
+            AlertNameQueries alertNameQueries) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.alertRecorder = alertRecorder;
-        this.brandGoodsQueries = brandGoodsQueries;
+        this.alertNameQueries = alertNameQueries;
     }
 
     @Override
@@ -71,10 +71,10 @@ class CopiedTagAlertListener implements DomainEventListener {
                 AlertKind.TAG,
                 tag.batch() + "/" + tag.item(),
                 strength(tag),
-                brandGoodsQueries.partner(state.addressee().isEmpty() ? state.custodian() : state.addressee()),
+                alertNameQueries.partner(state.addressee().isEmpty() ? state.custodian() : state.addressee()),
                 new AlertFinding.Goods(
-                        brandGoodsQueries.product(tag.batch()).orElse(""),
-                        brandGoodsQueries.lot(state.lot()),
+                        alertNameQueries.product(tag.batch()).orElse(""),
+                        alertNameQueries.lot(state.lot()),
                         tag.batch(),
                         tag.item()),
                 new AlertFinding.Extent(

@@ -26,7 +26,7 @@ class ForeignReturnAlertListener implements DomainEventListener {
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
     private final AlertRecorder alertRecorder;
-    private final BrandGoodsQueries brandGoodsQueries;
+    private final AlertNameQueries alertNameQueries;
     private final AlertDetectionQueries alertDetectionQueries;
     private final ForeignReturnQueries foreignReturnQueries;
 
@@ -35,13 +35,13 @@ class ForeignReturnAlertListener implements DomainEventListener {
             Databases databases,
             ReadModelQueries readModelQueries,
             AlertRecorder alertRecorder,
-            BrandGoodsQueries brandGoodsQueries,
+            AlertNameQueries alertNameQueries,
             AlertDetectionQueries alertDetectionQueries,
             ForeignReturnQueries foreignReturnQueries) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.alertRecorder = alertRecorder;
-        this.brandGoodsQueries = brandGoodsQueries;
+        this.alertNameQueries = alertNameQueries;
         this.alertDetectionQueries = alertDetectionQueries;
         this.foreignReturnQueries = foreignReturnQueries;
     }
@@ -60,14 +60,14 @@ class ForeignReturnAlertListener implements DomainEventListener {
     public Result handle(OrganisationId organisation, StoredEvent event) {
         EntryCertifiedEvent entry = event.as(EntryCertifiedEvent.class);
         return databases.inTransaction(organisation, () -> {
-            if (brandGoodsQueries.partnerName(entry.author()).isEmpty()) {
+            if (alertNameQueries.partnerName(entry.author()).isEmpty()) {
                 return Result.DONE;
             } else if (readModelQueries.cursor().height() < entry.height()) {
                 // the read model is being rebuilt
                 return Result.TRY_LATER;
             }
             for (String ref : foreignReturnQueries.batches(entry.entry())) {
-                brandGoodsQueries
+                alertNameQueries
                         .product(ref)
                         .ifPresent(product -> alertRecorder.raise(finding(entry.author(), product, ref)));
             }

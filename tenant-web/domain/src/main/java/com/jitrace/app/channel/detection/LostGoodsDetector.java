@@ -20,16 +20,16 @@ import java.util.List;
 @Dependent
 class LostGoodsDetector {
 
-    private final BrandGoodsQueries brandGoodsQueries;
+    private final AlertNameQueries alertNameQueries;
     private final AlertDetectionQueries alertDetectionQueries;
     private final GoodsMarkRepository goodsMarkRepository;
 
     @Inject
     LostGoodsDetector(
-            BrandGoodsQueries brandGoodsQueries,
+            AlertNameQueries alertNameQueries,
             AlertDetectionQueries alertDetectionQueries,
             GoodsMarkRepository goodsMarkRepository) {
-        this.brandGoodsQueries = brandGoodsQueries;
+        this.alertNameQueries = alertNameQueries;
         this.alertDetectionQueries = alertDetectionQueries;
         this.goodsMarkRepository = goodsMarkRepository;
     }
@@ -73,9 +73,9 @@ class LostGoodsDetector {
                 findings.add(finding(
                         AlertKind.LOST_GOODS_RECORDED,
                         loss,
-                        brandGoodsQueries.partner(steps.getFirst().holder()),
+                        alertNameQueries.partner(steps.getFirst().holder()),
                         items.refs().size() == 1
-                                ? brandGoodsQueries
+                                ? alertNameQueries
                                         .product(steps.getFirst().ref())
                                         .orElse("")
                                 : "",

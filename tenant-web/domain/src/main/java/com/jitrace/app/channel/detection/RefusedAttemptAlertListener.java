@@ -37,7 +37,7 @@ class RefusedAttemptAlertListener implements DomainEventListener {
     private final ReadModelQueries readModelQueries;
     private final UnitLabelRepository unitLabelRepository;
     private final AlertRecorder alertRecorder;
-    private final BrandGoodsQueries brandGoodsQueries;
+    private final AlertNameQueries alertNameQueries;
     private final RefusedAttemptRepository refusedAttemptRepository;
     private final UnitRepository unitRepository;
 
@@ -48,7 +48,7 @@ class RefusedAttemptAlertListener implements DomainEventListener {
             ReadModelQueries readModelQueries,
             UnitLabelRepository unitLabelRepository,
             AlertRecorder alertRecorder,
-            BrandGoodsQueries brandGoodsQueries,
+            AlertNameQueries alertNameQueries,
             RefusedAttemptRepository refusedAttemptRepository,
             UnitRepository unitRepository) {
         this.databases = databases;
@@ -56,7 +56,7 @@ class RefusedAttemptAlertListener implements DomainEventListener {
         this.readModelQueries = readModelQueries;
         this.unitLabelRepository = unitLabelRepository;
         this.alertRecorder = alertRecorder;
-        this.brandGoodsQueries = brandGoodsQueries;
+        this.alertNameQueries = alertNameQueries;
         this.refusedAttemptRepository = refusedAttemptRepository;
         this.unitRepository = unitRepository;
     }
@@ -126,7 +126,7 @@ class RefusedAttemptAlertListener implements DomainEventListener {
         List<AlertFinding.Reason> holders = all.stream()
                 .map(RefusedAttemptRepository.Attempt::holder)
                 .distinct()
-                .flatMap(holder -> brandGoodsQueries.partnerName(holder).stream())
+                .flatMap(holder -> alertNameQueries.partnerName(holder).stream())
                 .limit(NAMED_HOLDERS_MAX)
                 .map(name -> new AlertFinding.Reason("held-by", name))
                 .toList();
@@ -141,7 +141,7 @@ class RefusedAttemptAlertListener implements DomainEventListener {
                         ? AlertStrength.WEAK
                         : items >= STRONG_FROM_ITEMS ? AlertStrength.STRONG : AlertStrength.MEDIUM,
                 party,
-                new AlertFinding.Goods(brandGoodsQueries.product(ref).orElse(""), "", ref, -1),
+                new AlertFinding.Goods(alertNameQueries.product(ref).orElse(""), "", ref, -1),
                 new AlertFinding.Extent(
                         items,
                         all.size(),

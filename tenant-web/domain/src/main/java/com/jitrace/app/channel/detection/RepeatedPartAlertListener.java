@@ -21,13 +21,13 @@ import java.util.stream.Stream;
 class RepeatedPartAlertListener implements DomainEventListener {
     private final Databases databases;
     private final AlertRecorder alertRecorder;
-    private final BrandGoodsQueries brandGoodsQueries;
+    private final AlertNameQueries alertNameQueries;
 
     @Inject
-    RepeatedPartAlertListener(Databases databases, AlertRecorder alertRecorder, BrandGoodsQueries brandGoodsQueries) {
+    RepeatedPartAlertListener(Databases databases, AlertRecorder alertRecorder, AlertNameQueries alertNameQueries) {
         this.databases = databases;
         this.alertRecorder = alertRecorder;
-        this.brandGoodsQueries = brandGoodsQueries;
+        this.alertNameQueries = alertNameQueries;
     }
 
     @Override
@@ -48,9 +48,9 @@ class RepeatedPartAlertListener implements DomainEventListener {
                     AlertKind.PART_TWICE,
                     part.batch() + "/" + part.item(),
                     AlertStrength.STRONG,
-                    brandGoodsQueries.partner(part.sender()),
+                    alertNameQueries.partner(part.sender()),
                     new AlertFinding.Goods(
-                            brandGoodsQueries.product(part.batch()).orElse(""), "", part.batch(), part.item()),
+                            alertNameQueries.product(part.batch()).orElse(""), "", part.batch(), part.item()),
                     new AlertFinding.Extent(
                             1,
                             part.times(),

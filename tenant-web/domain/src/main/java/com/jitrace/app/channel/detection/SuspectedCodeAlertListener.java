@@ -45,7 +45,7 @@ class SuspectedCodeAlertListener implements DomainEventListener {
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
     private final AlertRecorder alertRecorder;
-    private final BrandGoodsQueries brandGoodsQueries;
+    private final AlertNameQueries alertNameQueries;
     private final CheckHistoryRepository checkHistoryRepository;
 
     @Inject
@@ -53,12 +53,12 @@ class SuspectedCodeAlertListener implements DomainEventListener {
             Databases databases,
             ReadModelQueries readModelQueries,
             AlertRecorder alertRecorder,
-            BrandGoodsQueries brandGoodsQueries,
+            AlertNameQueries alertNameQueries,
             CheckHistoryRepository checkHistoryRepository) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.alertRecorder = alertRecorder;
-        this.brandGoodsQueries = brandGoodsQueries;
+        this.alertNameQueries = alertNameQueries;
         this.checkHistoryRepository = checkHistoryRepository;
     }
 
@@ -99,9 +99,9 @@ class SuspectedCodeAlertListener implements DomainEventListener {
                 // after a mark the score restarts, and so does the alert
                 ref + "/" + index + " " + history.markedAt(),
                 strength(history, checks, checkHistoryRepository.furtherChecksOfDays(ref, index)),
-                brandGoodsQueries.partner(dealer(ref, index, state)),
+                alertNameQueries.partner(dealer(ref, index, state)),
                 new AlertFinding.Goods(
-                        brandGoodsQueries.product(ref).orElse(""), brandGoodsQueries.lot(state.lot()), ref, index),
+                        alertNameQueries.product(ref).orElse(""), alertNameQueries.lot(state.lot()), ref, index),
                 new AlertFinding.Extent(1, checks, checkHistoryRepository.places(ref, index)),
                 reasons(history.score()));
         boolean corroborated =

@@ -41,7 +41,7 @@ public class EvidenceService {
     private final SecurityLog log;
     private final Clock clock;
     private final PublicChainFacts chain;
-    private final EvidenceQueries evidenceQueries;
+    private final EvidenceReportQueries evidenceReportQueries;
     private final ProblemReportRepository problemReportRepository;
 
     @Inject
@@ -52,7 +52,7 @@ public class EvidenceService {
             SecurityLog log,
             Clock clock,
             PublicChainFacts chain,
-            EvidenceQueries evidenceQueries,
+            EvidenceReportQueries evidenceReportQueries,
             ProblemReportRepository problemReportRepository) {
         this.chain = chain;
         this.caseViewService = caseViewService;
@@ -60,7 +60,7 @@ public class EvidenceService {
         this.user = user;
         this.log = log;
         this.clock = clock;
-        this.evidenceQueries = evidenceQueries;
+        this.evidenceReportQueries = evidenceReportQueries;
         this.problemReportRepository = problemReportRepository;
     }
 
@@ -118,7 +118,7 @@ public class EvidenceService {
 
     private List<ReportWithAttachments> reports(CaseFactQueries facts, EvidencePdfOptions choice) {
 
-        return evidenceQueries.chosenReports(facts, choice).stream()
+        return evidenceReportQueries.chosenReports(facts, choice).stream()
                 .map(report -> problemReportRepository.fileOf(report))
                 .toList();
     }

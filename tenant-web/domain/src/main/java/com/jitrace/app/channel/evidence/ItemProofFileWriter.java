@@ -1,6 +1,6 @@
 package com.jitrace.app.channel.evidence;
 
-import com.jitrace.app.consumer.reportpdf.VerdictCaptureService;
+import com.jitrace.app.consumer.reportpdf.VerdictSnapshotService;
 import com.jitrace.app.consumer.verification.VerdictProofBuilder;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.BaseUrl;
@@ -26,18 +26,18 @@ class ItemProofFileWriter {
     record Proofs(List<ItemProof> all, String chainId, String verifier) {}
 
     private final CodeRevealService codeRevealService;
-    private final VerdictCaptureService verdictCaptureService;
+    private final VerdictSnapshotService verdictSnapshotService;
     private final VerdictProofBuilder verdictProofBuilder;
     private final BaseUrl baseUrl;
 
     @Inject
     ItemProofFileWriter(
             CodeRevealService codeRevealService,
-            VerdictCaptureService verdictCaptureService,
+            VerdictSnapshotService verdictSnapshotService,
             VerdictProofBuilder verdictProofBuilder,
             BaseUrl baseUrl) {
         this.codeRevealService = codeRevealService;
-        this.verdictCaptureService = verdictCaptureService;
+        this.verdictSnapshotService = verdictSnapshotService;
         this.verdictProofBuilder = verdictProofBuilder;
         this.baseUrl = baseUrl;
     }
@@ -56,7 +56,7 @@ class ItemProofFileWriter {
     }
 
     private ItemProof proof(ItemNumberRange item, IssuedItem issued, Texts text) {
-        VerdictCaptureService.Fixed fixed = verdictCaptureService.fix(
+        VerdictSnapshotService.Fixed fixed = verdictSnapshotService.fix(
                 Optional.of(issued.gtin().value()), issued.code().value(), CheckLocation.NONE, text.language());
         String name = "proof-" + item.ref().toLowerCase(Locale.ROOT) + "-" + (item.first() + 1) + ".json";
         return new ItemProof(

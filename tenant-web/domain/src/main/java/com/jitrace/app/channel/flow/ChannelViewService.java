@@ -26,7 +26,7 @@ public class ChannelViewService {
     private final Databases databases;
     private final CurrentUser user;
     private final Clock clock;
-    private final ChannelGoodsQueries channelGoodsQueries;
+    private final ChannelFilterOptionQueries channelFilterOptionQueries;
     private final ChannelCheckSumQueries.Factory channelQueriesFactory;
     private final ItemCheckRepository itemCheckRepository;
 
@@ -35,13 +35,13 @@ public class ChannelViewService {
             Databases databases,
             CurrentUser user,
             Clock clock,
-            ChannelGoodsQueries channelGoodsQueries,
+            ChannelFilterOptionQueries channelFilterOptionQueries,
             ChannelCheckSumQueries.Factory channelQueriesFactory,
             ItemCheckRepository itemCheckRepository) {
         this.databases = databases;
         this.user = user;
         this.clock = clock;
-        this.channelGoodsQueries = channelGoodsQueries;
+        this.channelFilterOptionQueries = channelFilterOptionQueries;
         this.channelQueriesFactory = channelQueriesFactory;
         this.itemCheckRepository = itemCheckRepository;
     }
@@ -91,8 +91,8 @@ public class ChannelViewService {
         return databases.inTransaction(
                 user.required().organisation(),
                 () -> new Choices(
-                        channelGoodsQueries.checkedProducts(filter.product()),
-                        channelGoodsQueries.sightedPartners(filter.partner()),
+                        channelFilterOptionQueries.checkedProducts(filter.product()),
+                        channelFilterOptionQueries.sightedPartners(filter.partner()),
                         itemCheckRepository.places().stream()
                                 .filter(place -> !place.isEmpty())
                                 .toList()));

@@ -7,9 +7,9 @@ import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.channel.casefacts.CaseItemGroup;
 import com.jitrace.app.channel.casefacts.SellerVisitItemQueries;
-import com.jitrace.app.channel.casework.CaseLogRepository;
 import com.jitrace.app.channel.casework.CaseStepKind;
 import com.jitrace.app.channel.casework.CaseTimelineEntry;
+import com.jitrace.app.channel.casework.CaseTimelineRepository;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.ItemExpectedLocation;
 import com.jitrace.app.consumer.verification.ProvableVerdict;
@@ -18,7 +18,7 @@ import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.code.HiddenCodeLink;
+import com.jitrace.app.goods.code.HiddenCodeUrl;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -54,7 +54,7 @@ public class SellerInspectionService {
     private final AlertRecorder alertRecorder;
     private final AlertRepository alertRepository;
     private final SellerVisitItemQueries sellerVisitItemQueries;
-    private final CaseLogRepository caseLogRepository;
+    private final CaseTimelineRepository caseTimelineRepository;
 
     @Inject
     SellerInspectionService(
@@ -64,14 +64,14 @@ public class SellerInspectionService {
             AlertRecorder alertRecorder,
             AlertRepository alertRepository,
             SellerVisitItemQueries sellerVisitItemQueries,
-            CaseLogRepository caseLogRepository) {
+            CaseTimelineRepository caseTimelineRepository) {
         this.unitOfWork = unitOfWork;
         this.verdictService = verdictService;
         this.codeLookup = codeLookup;
         this.alertRecorder = alertRecorder;
         this.alertRepository = alertRepository;
         this.sellerVisitItemQueries = sellerVisitItemQueries;
-        this.caseLogRepository = caseLogRepository;
+        this.caseTimelineRepository = caseTimelineRepository;
     }
 
     /**
@@ -81,10 +81,10 @@ public class SellerInspectionService {
     public InspectedItem lookUp(String scanned, String place, String city) {
         return codeLookup
                 .read(unitOfWork.user().organisation(), scanned)
-                .filter(code -> isIssued(code, HiddenCodeLink.read(scanned)))
+                .filter(code -> isIssued(code, HiddenCodeUrl.read(scanned)))
                 .map(code -> known(scanned, verdictService.look(code.value()), SellerInspection.area(place, city)))
                 .orElseGet(() -> new InspectedItem(
-                        HiddenCodeLink.withoutHiddenCode(scanned),
+                        HiddenCodeUrl.withoutHiddenCode(scanned),
                         CodeLookup.isHiddenCodeAlone(scanned)
                                 ? InspectedItem.Sign.HIDDEN_CODE
                                 : InspectedItem.Sign.NOT_ISSUED,
@@ -94,7 +94,7 @@ public class SellerInspectionService {
     }
 
     /** A cap that was made from a photo of the outer label has the right code and a wrong hidden one. */
-    private boolean isIssued(Code code, Optional<HiddenCodeLink> cap) {
+    private boolean isIssued(Code code, Optional<HiddenCodeUrl> cap) {
         return unitOfWork.inTransaction(() -> codeLookup
                 .locate(unitOfWork.user().organisation(), code)
                 .filter(item -> cap.map(link ->
@@ -135,7 +135,7 @@ public class SellerInspectionService {
             items(shelf.values().stream().filter(one -> visit.bought() || one.isSuspect()))
                     .forEach(item -> alertRepository.addCode(id, item.ref(), item.index()));
             if (!visit.words().isEmpty()) {
-                caseLogRepository.add(
+                caseTimelineRepository.add(
                         id,
                         new CaseTimelineEntry(
                                 CaseStepKind.NOTE,

@@ -6,10 +6,10 @@ import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.casefacts.CaseFactQueries;
 import com.jitrace.app.channel.casefacts.CaseItemGroup;
 import com.jitrace.app.channel.casefacts.CaseItems;
-import com.jitrace.app.channel.casework.CaseLogRepository;
 import com.jitrace.app.channel.casework.CaseStepKind;
 import com.jitrace.app.channel.casework.CaseStepResult;
 import com.jitrace.app.channel.casework.CaseTimelineEntry;
+import com.jitrace.app.channel.casework.CaseTimelineRepository;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -40,7 +40,7 @@ public class PartnerQuestionService {
     private final PartnershipService partnershipService;
     private final AlertRepository alertRepository;
     private final CaseFactQueries.Factory caseFactQueriesFactory;
-    private final CaseLogRepository caseLogRepository;
+    private final CaseTimelineRepository caseTimelineRepository;
     private final CaseQuestionRepository caseQuestionRepository;
 
     @Inject
@@ -52,7 +52,7 @@ public class PartnerQuestionService {
             PartnershipService partnershipService,
             AlertRepository alertRepository,
             CaseFactQueries.Factory caseFactQueriesFactory,
-            CaseLogRepository caseLogRepository,
+            CaseTimelineRepository caseTimelineRepository,
             CaseQuestionRepository caseQuestionRepository) {
         this.partnershipService = partnershipService;
         this.unitOfWork = unitOfWork;
@@ -61,7 +61,7 @@ public class PartnerQuestionService {
         this.eventPublisher = eventPublisher;
         this.alertRepository = alertRepository;
         this.caseFactQueriesFactory = caseFactQueriesFactory;
-        this.caseLogRepository = caseLogRepository;
+        this.caseTimelineRepository = caseTimelineRepository;
         this.caseQuestionRepository = caseQuestionRepository;
     }
 
@@ -77,7 +77,7 @@ public class PartnerQuestionService {
         }
         SignedInUser who = unitOfWork.user();
         String party = known.get().finding().partner();
-        return unitOfWork.inTransaction(() -> caseLogRepository.step(id, alert -> {
+        return unitOfWork.inTransaction(() -> caseTimelineRepository.step(id, alert -> {
             if (!alert.finding().partner().equals(party)) {
                 return CaseStepResult.NOBODY_TO_ASK;
             } else if (caseQuestionRepository.hasUnanswered(id)) {
@@ -96,7 +96,7 @@ public class PartnerQuestionService {
             caseQuestionRepository.add(
                     CaseQuestion.asked(question, id, who.accountId()),
                     question.goods().lines());
-            caseLogRepository.add(
+            caseTimelineRepository.add(
                     id,
                     new CaseTimelineEntry(
                             CaseStepKind.ASKED, who.displayName(), partnerName(alert), words, question.askedAt()));
@@ -118,7 +118,7 @@ public class PartnerQuestionService {
                         .map(Party::organisation)
                         .filter(partner -> !organisationDirectory.hasEnded(partner)
                                 && !accountService
-                                        .having(partner, QuestionCopyListener.ANSWERING)
+                                        .having(partner, CaseQuestionCopyListener.ANSWERING)
                                         .isEmpty())
                         .isPresent();
     }

@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.certificate;
 
-import com.jitrace.app.organisation.key.KeyRepository;
 import com.jitrace.app.organisation.key.Keyring;
+import com.jitrace.app.organisation.key.OrganisationKeyRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -22,18 +22,18 @@ public class CertificateSigningKeys {
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final Keyring keyring;
-    private final KeyRepository keyRepository;
+    private final OrganisationKeyRepository organisationKeyRepository;
 
     @Inject
     CertificateSigningKeys(
             Databases databases,
             OrganisationDirectory organisationDirectory,
             Keyring keyring,
-            KeyRepository keyRepository) {
+            OrganisationKeyRepository organisationKeyRepository) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.keyring = keyring;
-        this.keyRepository = keyRepository;
+        this.organisationKeyRepository = organisationKeyRepository;
     }
 
     CredentialIssuer forCredentials(OrganisationId brand) {
@@ -56,6 +56,7 @@ public class CertificateSigningKeys {
         String party = organisationDirectory.ownParty(brand).orElseThrow().id();
         return databases.inTransaction(
                 brand,
-                () -> keyring.seed(brand, keyRepository.findPartyKey(party).orElseThrow()));
+                () -> keyring.seed(
+                        brand, organisationKeyRepository.findPartyKey(party).orElseThrow()));
     }
 }

@@ -6,9 +6,9 @@ import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.BatchOwnerRepository;
-import com.jitrace.app.sync.readmodel.CursorRepository;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.readmodel.OwnerHistoryQueries;
+import com.jitrace.app.sync.readmodel.ReadModelCursorRepository;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -49,7 +49,7 @@ public class CredentialStatusListService {
     private final CertificateSigningKeys certificateSigningKeys;
     private final BaseUrl base;
     private final Clock clock;
-    private final CursorRepository cursorRepository;
+    private final ReadModelCursorRepository readModelCursorRepository;
     private final OwnerHistoryQueries ownerHistoryQueries;
 
     @Inject
@@ -59,14 +59,14 @@ public class CredentialStatusListService {
             CertificateSigningKeys certificateSigningKeys,
             BaseUrl base,
             Clock clock,
-            CursorRepository cursorRepository,
+            ReadModelCursorRepository readModelCursorRepository,
             OwnerHistoryQueries ownerHistoryQueries) {
         this.databases = databases;
         this.batchOwnerRepository = batchOwnerRepository;
         this.certificateSigningKeys = certificateSigningKeys;
         this.base = base;
         this.clock = clock;
-        this.cursorRepository = cursorRepository;
+        this.readModelCursorRepository = readModelCursorRepository;
         this.ownerHistoryQueries = ownerHistoryQueries;
     }
 
@@ -89,7 +89,7 @@ public class CredentialStatusListService {
         }
         String address = address(ref, purpose, number, jwt);
         return batchOwnerRepository.owner(ref).map(brand -> {
-            Edition edition = new Edition(address, databases.readOnly(brand, cursorRepository::height));
+            Edition edition = new Edition(address, databases.readOnly(brand, readModelCursorRepository::height));
             return signed.get(
                             edition,
                             missing -> sign(brand, address, purpose, setBits(brand, ref, purpose, number), jwt))

@@ -3,8 +3,8 @@ package com.jitrace.app.consumer.certificate;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnableItemFinder;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
-import com.jitrace.app.consumer.ownership.OwnerRequest;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
+import com.jitrace.app.consumer.ownership.SignedOwnerRequest;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -60,8 +60,8 @@ public class OwnerCertificateService {
     }
 
     /** @param request its subject is one of the {@link #FORMS} */
-    public OwnerRequestResult<byte[]> certify(OwnableItem item, OwnerRequest request, Language language) {
-        return item.askedBy("certificate", request, OwnerRequest.VALID_MAX)
+    public OwnerRequestResult<byte[]> certify(OwnableItem item, SignedOwnerRequest request, Language language) {
+        return item.askedBy("certificate", request, SignedOwnerRequest.VALID_MAX)
                 .then(owner -> write(item, owner, request.subject(), language)
                         .then(file -> databases.inControlTransaction(() -> {
                             ownerCertificateRepository.remember(item, owner, file);

@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.dispute;
 
-import com.jitrace.app.consumer.ownership.ItemClaimService;
+import com.jitrace.app.consumer.ownership.FirstOwnerClaimService;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import java.util.List;
@@ -25,7 +25,7 @@ public enum DisputeAction {
             return List.of();
         } else if (registration.isEmpty()) {
             return dispute.getBuyerKey().isEmpty()
-                            || ItemClaimService.obstacle(item.verdict()).isPresent()
+                            || FirstOwnerClaimService.obstacle(item.verdict()).isPresent()
                     ? List.of(DECLINE)
                     : List.of(ACCEPT, DECLINE);
         } else if (registration.get().disputedAt().isEmpty()) {

@@ -1,9 +1,9 @@
 package com.jitrace.app.consumer.dispute;
 
-import com.jitrace.app.consumer.ownership.ClaimRightRepository;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnableItemFinder;
 import com.jitrace.app.consumer.ownership.OwnerActSubmitter;
+import com.jitrace.app.consumer.ownership.OwnerClaimRightRepository;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.ownership.OwnershipQueries;
@@ -40,7 +40,7 @@ public class DisputeDecisionService {
     private final ChainRulesVersion rules;
     private final CodeLookup codeLookup;
     private final OwnerDisputeRepository ownerDisputeRepository;
-    private final ClaimRightRepository claimRightRepository;
+    private final OwnerClaimRightRepository ownerClaimRightRepository;
     private final OwnershipQueries ownershipQueries;
 
     @Inject
@@ -51,7 +51,7 @@ public class DisputeDecisionService {
             ChainRulesVersion rules,
             CodeLookup codeLookup,
             OwnerDisputeRepository ownerDisputeRepository,
-            ClaimRightRepository claimRightRepository,
+            OwnerClaimRightRepository ownerClaimRightRepository,
             OwnershipQueries ownershipQueries) {
         this.codeLookup = codeLookup;
         this.unitOfWork = unitOfWork;
@@ -59,7 +59,7 @@ public class DisputeDecisionService {
         this.ownerActSubmitter = ownerActSubmitter;
         this.rules = rules;
         this.ownerDisputeRepository = ownerDisputeRepository;
-        this.claimRightRepository = claimRightRepository;
+        this.ownerClaimRightRepository = ownerClaimRightRepository;
         this.ownershipQueries = ownershipQueries;
     }
 
@@ -112,7 +112,7 @@ public class DisputeDecisionService {
         return ownerActSubmitter.alone(item, () -> {
             if (ownerDisputeRepository.openOf(item.id()).isEmpty()) {
                 ownerDisputeRepository.open(unitOfWork.newId(), item, "", "");
-                claimRightRepository.noteCodeKnown(item);
+                ownerClaimRightRepository.noteCodeKnown(item);
             }
             return OwnerRequestResult.of(item);
         });
@@ -144,7 +144,7 @@ public class DisputeDecisionService {
             case VOID -> announce(dispute, item, DisputeStatement.Kind.VOID);
             case UPHOLD -> announce(dispute, item, DisputeStatement.Kind.UPHOLD);
             case ACCEPT -> {
-                claimRightRepository.grant(item, dispute.getBuyerKey().orElseThrow());
+                ownerClaimRightRepository.grant(item, dispute.getBuyerKey().orElseThrow());
                 dispute.close(DisputeCase.Outcome.ACCEPTED);
             }
             case DECLINE -> dispute.close(DisputeCase.Outcome.DECLINED);

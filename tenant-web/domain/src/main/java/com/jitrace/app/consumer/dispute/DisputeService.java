@@ -1,12 +1,12 @@
 package com.jitrace.app.consumer.dispute;
 
-import com.jitrace.app.consumer.ownership.ClaimRightRepository;
-import com.jitrace.app.consumer.ownership.ItemClaimService;
+import com.jitrace.app.consumer.ownership.FirstOwnerClaimService;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnerActSubmitter;
+import com.jitrace.app.consumer.ownership.OwnerClaimRightRepository;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
-import com.jitrace.app.consumer.ownership.OwnerRequest;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
+import com.jitrace.app.consumer.ownership.SignedOwnerRequest;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
@@ -23,26 +23,26 @@ public class DisputeService {
     static final int OPEN_CASES_AN_ITEM_MAX = 5;
 
     private final OwnerActSubmitter ownerActSubmitter;
-    private final ItemClaimService itemClaimService;
+    private final FirstOwnerClaimService firstOwnerClaimService;
     private final EventPublisher eventPublisher;
     private final IdGenerator idGenerator;
     private final OwnerDisputeRepository ownerDisputeRepository;
-    private final ClaimRightRepository claimRightRepository;
+    private final OwnerClaimRightRepository ownerClaimRightRepository;
 
     @Inject
     DisputeService(
             OwnerActSubmitter ownerActSubmitter,
-            ItemClaimService itemClaimService,
+            FirstOwnerClaimService firstOwnerClaimService,
             EventPublisher eventPublisher,
             IdGenerator idGenerator,
             OwnerDisputeRepository ownerDisputeRepository,
-            ClaimRightRepository claimRightRepository) {
+            OwnerClaimRightRepository ownerClaimRightRepository) {
         this.ownerActSubmitter = ownerActSubmitter;
-        this.itemClaimService = itemClaimService;
+        this.firstOwnerClaimService = firstOwnerClaimService;
         this.eventPublisher = eventPublisher;
         this.idGenerator = idGenerator;
         this.ownerDisputeRepository = ownerDisputeRepository;
-        this.claimRightRepository = claimRightRepository;
+        this.ownerClaimRightRepository = ownerClaimRightRepository;
     }
 
     /** "I bought this new". It changes nothing in public, because any former owner knows the hidden code too. */
@@ -54,8 +54,8 @@ public class DisputeService {
         } else if (item.verdict().state() == VerdictState.RETIRED) {
             return OwnerRefusal.BRAND_RETIRED.answer();
         }
-        itemClaimService.noteIfUnreleased(item, hiddenCode);
-        return itemClaimService
+        firstOwnerClaimService.noteIfUnreleased(item, hiddenCode);
+        return firstOwnerClaimService
                 .checkHiddenCode(item, hiddenCode)
                 .then(known -> ownerActSubmitter.alone(item, () -> store(item, key, words.strip())));
     }
@@ -91,11 +91,11 @@ public class DisputeService {
     }
 
     /** @param request its subject is the holder's answer, which replaces an earlier one */
-    public OwnerRequestResult<ItemOwnership> answer(OwnableItem item, OwnerRequest request) {
+    public OwnerRequestResult<ItemOwnership> answer(OwnableItem item, SignedOwnerRequest request) {
         if (!fit(request.subject())) {
             return OwnerRefusal.WORDS.answer();
         }
-        return item.askedBy("dispute", request, OwnerRequest.VALID_MAX)
+        return item.askedBy("dispute", request, SignedOwnerRequest.VALID_MAX)
                 .then(owner -> ownerActSubmitter.alone(item, () -> {
                     if (owner.registration().disputedAt().isEmpty()) {
                         return OwnerRefusal.NOTHING_TO_DO.answer();
@@ -113,7 +113,7 @@ public class DisputeService {
 
     private void openCase(String id, OwnableItem item, String buyerKey, String words) {
         ownerDisputeRepository.open(id, item, buyerKey, words);
-        claimRightRepository.noteCodeKnown(item);
+        ownerClaimRightRepository.noteCodeKnown(item);
     }
 
     /** An acceptance that was used, or replaced by another, is over. */
@@ -121,7 +121,7 @@ public class DisputeService {
         return ofBuyer(item, key)
                 .map(DisputeCase::getDecision)
                 .filter(outcome ->
-                        outcome != DisputeCase.Outcome.ACCEPTED || claimRightRepository.isGranted(item, key));
+                        outcome != DisputeCase.Outcome.ACCEPTED || ownerClaimRightRepository.isGranted(item, key));
     }
 
     private Optional<DisputeCase> ofBuyer(OwnableItem item, String key) {

@@ -1,8 +1,8 @@
 package com.jitrace.app.consumer.hiddencode;
 
 import com.jitrace.app.consumer.campaign.VoucherService;
+import com.jitrace.app.consumer.ownership.FirstOwnerClaimService;
 import com.jitrace.app.consumer.ownership.HiddenCodeUseCounter;
-import com.jitrace.app.consumer.ownership.ItemClaimService;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.scananalysis.PageVisit;
@@ -26,18 +26,18 @@ public class HiddenCodeService {
         WRONG_CODE
     }
 
-    private final ItemClaimService itemClaimService;
+    private final FirstOwnerClaimService firstOwnerClaimService;
     private final HiddenCodeUseCounter hiddenCodeUseCounter;
     private final UnsealingService unsealing;
     private final VoucherService vouchers;
 
     @Inject
     HiddenCodeService(
-            ItemClaimService itemClaimService,
+            FirstOwnerClaimService firstOwnerClaimService,
             HiddenCodeUseCounter hiddenCodeUseCounter,
             UnsealingService unsealing,
             VoucherService vouchers) {
-        this.itemClaimService = itemClaimService;
+        this.firstOwnerClaimService = firstOwnerClaimService;
         this.hiddenCodeUseCounter = hiddenCodeUseCounter;
         this.unsealing = unsealing;
         this.vouchers = vouchers;
@@ -53,7 +53,7 @@ public class HiddenCodeService {
             return Refused.WRONG_CODE;
         }
         if (item.verdict().standing().seal().watched()) {
-            itemClaimService.noteIfUnreleased(item, hiddenCode);
+            firstOwnerClaimService.noteIfUnreleased(item, hiddenCode);
             unsealing.record(item, location, visit);
         }
         return new Accepted(vouchers.give(item));
@@ -68,6 +68,6 @@ public class HiddenCodeService {
     }
 
     private boolean isRight(OwnableItem item, String hiddenCode) {
-        return itemClaimService.checkHiddenCode(item, hiddenCode) instanceof OwnerRequestResult.Granted;
+        return firstOwnerClaimService.checkHiddenCode(item, hiddenCode) instanceof OwnerRequestResult.Granted;
     }
 }

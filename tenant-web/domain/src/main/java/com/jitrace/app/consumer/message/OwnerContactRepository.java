@@ -4,7 +4,7 @@ import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.tenancy.RestoredLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.CertificationQueries;
+import com.jitrace.app.sync.readmodel.ChainRecordStatusQueries;
 import com.jitrace.app.sync.readmodel.OwnerHistoryQueries;
 import com.jitrace.app.text.Language;
 import com.jitrace.chain.entry.ItemName;
@@ -182,7 +182,7 @@ class OwnerContactRepository implements RestoredLinkOwner {
     /** Those who want news, of one product and in one language if these are given. */
     List<OwnerMessageRepository.Target> newsAudience(Optional<String> productId, Optional<Language> language) {
         return audience(Sql.of("news")
-                .andIf(productId.isPresent(), "ref IN (?)", CertificationQueries.batchesOf(productId.orElse("")))
+                .andIf(productId.isPresent(), "ref IN (?)", ChainRecordStatusQueries.batchesOf(productId.orElse("")))
                 .andIf(
                         language.isPresent(),
                         "language = ?",

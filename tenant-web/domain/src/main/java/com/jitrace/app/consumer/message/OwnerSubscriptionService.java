@@ -2,8 +2,8 @@ package com.jitrace.app.consumer.message;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
-import com.jitrace.app.consumer.ownership.OwnerRequest;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
+import com.jitrace.app.consumer.ownership.SignedOwnerRequest;
 import com.jitrace.app.consumer.push.PushAddress;
 import com.jitrace.app.consumer.push.PushSender;
 import com.jitrace.app.organisation.credential.SecretTokens;
@@ -43,14 +43,15 @@ public class OwnerSubscriptionService {
         this.ownerInboxRepository = ownerInboxRepository;
     }
 
-    public OwnerRequestResult<OwnerMessagePreferences> read(OwnableItem item, OwnerRequest request) {
-        return item.askedBy("subscriptions", request, OwnerRequest.VALID_MAX).then(owner -> choices(item));
+    public OwnerRequestResult<OwnerMessagePreferences> read(OwnableItem item, SignedOwnerRequest request) {
+        return item.askedBy("subscriptions", request, SignedOwnerRequest.VALID_MAX)
+                .then(owner -> choices(item));
     }
 
     /** @param request its subject is a {@link PushAddress} */
     public OwnerRequestResult<OwnerMessagePreferences> addPhone(
-            OwnableItem item, OwnerRequest request, Language language) {
-        return item.askedBy("push", request, OwnerRequest.VALID_MAX).then(owner -> {
+            OwnableItem item, SignedOwnerRequest request, Language language) {
+        return item.askedBy("push", request, SignedOwnerRequest.VALID_MAX).then(owner -> {
             if (PushAddress.read(request.subject()).filter(push::allows).isEmpty()) {
                 return OwnerRefusal.PUSH_ADDRESS.answer();
             }
@@ -66,8 +67,8 @@ public class OwnerSubscriptionService {
      *     secret, a stranger could use it too.
      */
     public OwnerRequestResult<OwnerMessagePreferences> setMail(
-            OwnableItem item, OwnerRequest request, Language language) {
-        return item.askedBy("mail", request, OwnerRequest.VALID_MAX).then(owner -> {
+            OwnableItem item, SignedOwnerRequest request, Language language) {
+        return item.askedBy("mail", request, SignedOwnerRequest.VALID_MAX).then(owner -> {
             String[] parts = request.subject().split(" ", 2);
             Optional<MailRecipient> to = MailRecipient.read(parts[0], language);
             if (to.isEmpty() || parts.length < 2 || !parts[1].matches("[0-9a-f]{32,64}")) {
@@ -86,7 +87,7 @@ public class OwnerSubscriptionService {
     }
 
     /** @param request its subject is yes or no */
-    public OwnerRequestResult<OwnerMessagePreferences> chooseNews(OwnableItem item, OwnerRequest request) {
+    public OwnerRequestResult<OwnerMessagePreferences> chooseNews(OwnableItem item, SignedOwnerRequest request) {
         return change(
                 item,
                 "news",
@@ -97,7 +98,7 @@ public class OwnerSubscriptionService {
     }
 
     /** @param request its subject is push, for all phones, or mail */
-    public OwnerRequestResult<OwnerMessagePreferences> erase(OwnableItem item, OwnerRequest request) {
+    public OwnerRequestResult<OwnerMessagePreferences> erase(OwnableItem item, SignedOwnerRequest request) {
         return change(
                 item,
                 "unsubscribe",
@@ -109,11 +110,11 @@ public class OwnerSubscriptionService {
     }
 
     private OwnerRequestResult<OwnerMessagePreferences> change(
-            OwnableItem item, String act, OwnerRequest request, Set<String> subjects, Runnable change) {
+            OwnableItem item, String act, SignedOwnerRequest request, Set<String> subjects, Runnable change) {
         if (!subjects.contains(request.subject())) {
             return OwnerRefusal.WORDS.answer();
         }
-        return item.askedBy(act, request, OwnerRequest.VALID_MAX).then(owner -> {
+        return item.askedBy(act, request, SignedOwnerRequest.VALID_MAX).then(owner -> {
             unitOfWork.inDatabaseOf(item.issued().brand(), () -> {
                 change.run();
                 return true;
@@ -123,7 +124,11 @@ public class OwnerSubscriptionService {
     }
 
     private OwnerContact add(
-            OwnableItem item, OwnerContact.Medium medium, String address, OwnerRequest request, Language language) {
+            OwnableItem item,
+            OwnerContact.Medium medium,
+            String address,
+            SignedOwnerRequest request,
+            Language language) {
         return unitOfWork.inDatabaseOf(item.issued().brand(), () -> {
             OwnerContact added = ownerContactRepository.add(
                     item, medium, address, SecretTokens.sha256(request.subject()), language, unitOfWork.newId());

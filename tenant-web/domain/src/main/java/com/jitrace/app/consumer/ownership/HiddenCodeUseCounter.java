@@ -10,12 +10,12 @@ import jakarta.inject.Inject;
 /** Counts typed hidden codes that suggest a copied label. It answers nothing, so the person who types learns nothing from it. */
 @ApplicationScoped
 public class HiddenCodeUseCounter {
-    private final ItemClaimService itemClaimService;
+    private final FirstOwnerClaimService firstOwnerClaimService;
     private final CheckCountWorker checkCountWorker;
 
     @Inject
-    HiddenCodeUseCounter(ItemClaimService itemClaimService, CheckCountWorker checkCountWorker) {
-        this.itemClaimService = itemClaimService;
+    HiddenCodeUseCounter(FirstOwnerClaimService firstOwnerClaimService, CheckCountWorker checkCountWorker) {
+        this.firstOwnerClaimService = firstOwnerClaimService;
         this.checkCountWorker = checkCountWorker;
     }
 
@@ -24,7 +24,7 @@ public class HiddenCodeUseCounter {
         if (!visit.person() || !CodeLookup.looksLikeHiddenCode(typed)) {
             return;
         }
-        if (itemClaimService.checkHiddenCode(item, typed) instanceof OwnerRequestResult.Refused) {
+        if (firstOwnerClaimService.checkHiddenCode(item, typed) instanceof OwnerRequestResult.Refused) {
             checkCountWorker.count(item.checked(), visit, CheckCountIncrement.HiddenCode.WRONG);
         } else if (item.verdict()
                 .owner()

@@ -77,7 +77,7 @@ public record OwnableItem(Verdict verdict, IssuedItem issued, CheckedItem checke
     }
 
     /** The owner, if the request is the owner's, is for this act, and ends within the given time. */
-    public OwnerRequestResult<ItemOwnership> askedBy(String act, OwnerRequest request, Duration validMax) {
+    public OwnerRequestResult<ItemOwnership> askedBy(String act, SignedOwnerRequest request, Duration validMax) {
         if (!isTimely(request, validMax)) {
             return OwnerRefusal.TIME.answer();
         }
@@ -90,8 +90,8 @@ public record OwnableItem(Verdict verdict, IssuedItem issued, CheckedItem checke
     }
 
     /** The claim whose key has signed this request, whoever owns the item now. */
-    OwnerRequestResult<ItemEvent> askedByBuyer(String act, OwnerRequest request) {
-        if (!isTimely(request, OwnerRequest.VALID_MAX)) {
+    OwnerRequestResult<ItemEvent> askedByBuyer(String act, SignedOwnerRequest request) {
+        if (!isTimely(request, SignedOwnerRequest.VALID_MAX)) {
             return OwnerRefusal.TIME.answer();
         }
         byte[] message = request.signed(act, chain, name(), "").getBytes(StandardCharsets.UTF_8);
@@ -100,7 +100,7 @@ public record OwnableItem(Verdict verdict, IssuedItem issued, CheckedItem checke
                 .orElseGet(OwnerRefusal.NOTHING_TO_DO::answer);
     }
 
-    private boolean isTimely(OwnerRequest request, Duration validMax) {
+    private boolean isTimely(SignedOwnerRequest request, Duration validMax) {
         return now() <= request.notAfter() && request.notAfter() <= now() + validMax.toMillis();
     }
 

@@ -73,7 +73,7 @@ public final class OwnableItemJson {
                     registration.voidableFrom().ifPresent(from -> dispute.add("voidableFrom", from));
                     json.add("dispute", dispute);
                 }));
-        ItemClaimService.obstacle(verdict).ifPresent(why -> json.add("notClaimable", why.name()));
+        FirstOwnerClaimService.obstacle(verdict).ifPresent(why -> json.add("notClaimable", why.name()));
         return json;
     }
 }

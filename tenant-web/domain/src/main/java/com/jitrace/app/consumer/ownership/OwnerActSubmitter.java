@@ -26,25 +26,25 @@ public class OwnerActSubmitter {
 
     private final Databases databases;
     private final Outbox outbox;
-    private final OwnerActRepository ownerActRepository;
+    private final LastOwnerActRepository lastOwnerActRepository;
     private final OutboxRepository outboxRepository;
 
     @Inject
     OwnerActSubmitter(
             Databases databases,
             Outbox outbox,
-            OwnerActRepository ownerActRepository,
+            LastOwnerActRepository lastOwnerActRepository,
             OutboxRepository outboxRepository) {
         this.databases = databases;
         this.outbox = outbox;
-        this.ownerActRepository = ownerActRepository;
+        this.lastOwnerActRepository = lastOwnerActRepository;
         this.outboxRepository = outboxRepository;
     }
 
     /** Runs work in the brand's database while no other request works on this item. */
     public <T> T alone(OwnableItem item, Supplier<T> work) {
         return databases.inTransaction(item.issued().brand(), () -> {
-            ownerActRepository.lockItem(item.id());
+            lastOwnerActRepository.lockItem(item.id());
             return work.get();
         });
     }
@@ -66,7 +66,7 @@ public class OwnerActSubmitter {
     /** @param batch the act with the statements that become final together with it */
     OwnerRequestResult<Long> carry(OwnableItem item, OwnershipStatement act, Supplier<List<Statement>> batch) {
         String digest = Hash.over(act.body().canonical()).hex();
-        Optional<OwnerActRepository.LastAct> waiting = waiting(item);
+        Optional<LastOwnerActRepository.LastAct> waiting = waiting(item);
         if (waiting.isPresent()) {
             return waiting.get().digest().equals(digest)
                     ? OwnerRequestResult.of(item.sequence() + 1)
@@ -75,7 +75,7 @@ public class OwnerActSubmitter {
             return OwnerRefusal.TOO_OFTEN.answer();
         }
         long id = outbox.addForOwner(item.issued().brand(), item.brandParty(), batch.get());
-        ownerActRepository.setLastAct(item.sequence(), digest, id, item.id());
+        lastOwnerActRepository.setLastAct(item.sequence(), digest, id, item.id());
         return OwnerRequestResult.of(item.sequence() + 1);
     }
 
@@ -84,8 +84,8 @@ public class OwnerActSubmitter {
         return outbox.add(item.issued().brand(), item.brandParty(), "ownership", who, List.of(notice));
     }
 
-    private Optional<OwnerActRepository.LastAct> waiting(OwnableItem item) {
-        return ownerActRepository
+    private Optional<LastOwnerActRepository.LastAct> waiting(OwnableItem item) {
+        return lastOwnerActRepository
                 .lastAct(item.id())
                 .filter(last -> last.sequence() >= item.sequence()
                         && outboxRepository.refused(last.outboxId()).isEmpty());

@@ -12,21 +12,21 @@ interface OwnerRecoveryRepository {
     Session session();
 
     @Find
-    Optional<RecoveryCase> find(String item, String newKey);
+    Optional<OwnerKeyRecoveryCase> find(String item, String newKey);
 
-    @HQL("from RecoveryCase where id = :id and decision = 'ASKED'")
-    Optional<RecoveryCase> findUndecided(String id);
+    @HQL("from OwnerKeyRecoveryCase where id = :id and decision = 'ASKED'")
+    Optional<OwnerKeyRecoveryCase> findUndecided(String id);
 
-    @HQL("from RecoveryCase where decision = 'ASKED' order by askedAt limit :rowsMax")
-    List<RecoveryCase> oldestUndecided(int rowsMax);
+    @HQL("from OwnerKeyRecoveryCase where decision = 'ASKED' order by askedAt limit :rowsMax")
+    List<OwnerKeyRecoveryCase> oldestUndecided(int rowsMax);
 
-    @HQL("from RecoveryCase where decision <> 'ASKED' order by askedAt desc limit :rowsMax")
-    List<RecoveryCase> newestDecided(int rowsMax);
+    @HQL("from OwnerKeyRecoveryCase where decision <> 'ASKED' order by askedAt desc limit :rowsMax")
+    List<OwnerKeyRecoveryCase> newestDecided(int rowsMax);
 
-    @HQL("select count(*) from RecoveryCase where decision = 'ASKED'")
+    @HQL("select count(*) from OwnerKeyRecoveryCase where decision = 'ASKED'")
     long countUndecided();
 
-    @HQL("select count(*) from RecoveryCase where item = :item and decision = 'ASKED'")
+    @HQL("select count(*) from OwnerKeyRecoveryCase where item = :item and decision = 'ASKED'")
     long countUndecidedOf(String item);
 
     /** Replaces a case of the same key. */
@@ -37,6 +37,6 @@ interface OwnerRecoveryRepository {
                 .execute(session());
     }
 
-    @HQL("delete from RecoveryCase where item = :item and newKey = :newKey and decision = 'ASKED'")
+    @HQL("delete from OwnerKeyRecoveryCase where item = :item and newKey = :newKey and decision = 'ASKED'")
     void deleteUndecided(String item, String newKey);
 }

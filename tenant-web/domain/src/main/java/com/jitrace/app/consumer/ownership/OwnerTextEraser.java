@@ -15,28 +15,28 @@ public class OwnerTextEraser {
 
     private final OwnerActSubmitter ownerActSubmitter;
 
-    private final OwnerLinkRepository ownerLinkRepository;
+    private final OwnerProofLinkRepository ownerProofLinkRepository;
     private final CommitmentOpeningRepository commitmentOpeningRepository;
 
     @Inject
     OwnerTextEraser(
             OwnerActSubmitter ownerActSubmitter,
-            OwnerLinkRepository ownerLinkRepository,
+            OwnerProofLinkRepository ownerProofLinkRepository,
             CommitmentOpeningRepository commitmentOpeningRepository) {
         this.ownerActSubmitter = ownerActSubmitter;
-        this.ownerLinkRepository = ownerLinkRepository;
+        this.ownerProofLinkRepository = ownerProofLinkRepository;
         this.commitmentOpeningRepository = commitmentOpeningRepository;
     }
 
     /** Gives the number of purchases concerned. */
-    public OwnerRequestResult<Integer> erase(OwnableItem item, OwnerRequest request) {
+    public OwnerRequestResult<Integer> erase(OwnableItem item, SignedOwnerRequest request) {
         if (request.subject().equals(PURCHASE)) {
             return item.askedByBuyer("erase", request)
                     .then(claim -> ownerActSubmitter.alone(item, () -> erasePurchases(item, claim.leafIndex())));
         }
-        return item.askedBy("erase", request, OwnerRequest.VALID_MAX)
+        return item.askedBy("erase", request, SignedOwnerRequest.VALID_MAX)
                 .then(owner -> ownerActSubmitter.alone(item, () -> {
-                    ownerLinkRepository.endAll(item);
+                    ownerProofLinkRepository.endAll(item);
                     return erasePurchases(item, Long.MAX_VALUE);
                 }));
     }

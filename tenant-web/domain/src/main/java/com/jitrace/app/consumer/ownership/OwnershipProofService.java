@@ -28,7 +28,7 @@ public class OwnershipProofService {
      * @param request its subject says whom the link is for
      * @param digits of the owner's last live answer, or ""
      */
-    public record OpenLink(OwnableItem item, OwnerRequest request, String digits, long answeredAt) {
+    public record OpenLink(OwnableItem item, SignedOwnerRequest request, String digits, long answeredAt) {
         /** The seconds since the owner answered with these digits. */
         public Optional<Long> answeredAgo(String asked) {
             Duration age = Duration.ofMillis(Math.max(0, item.now() - answeredAt));
@@ -42,7 +42,7 @@ public class OwnershipProofService {
     private final OwnableItemFinder ownableItemFinder;
     private final BatchOwnerRepository batchOwnerRepository;
     private final Databases databases;
-    private final OwnerLinkRepository ownerLinkRepository;
+    private final OwnerProofLinkRepository ownerProofLinkRepository;
 
     @Inject
     OwnershipProofService(
@@ -50,16 +50,16 @@ public class OwnershipProofService {
             OwnableItemFinder ownableItemFinder,
             BatchOwnerRepository batchOwnerRepository,
             Databases databases,
-            OwnerLinkRepository ownerLinkRepository) {
+            OwnerProofLinkRepository ownerProofLinkRepository) {
         this.ownerActSubmitter = ownerActSubmitter;
         this.ownableItemFinder = ownableItemFinder;
         this.batchOwnerRepository = batchOwnerRepository;
         this.databases = databases;
-        this.ownerLinkRepository = ownerLinkRepository;
+        this.ownerProofLinkRepository = ownerProofLinkRepository;
     }
 
     /** Opens a link and gives its number. */
-    public OwnerRequestResult<String> show(OwnableItem item, OwnerRequest request) {
+    public OwnerRequestResult<String> show(OwnableItem item, SignedOwnerRequest request) {
         if (request.subject().isBlank() || request.subject().length() > WORDS_CHARACTERS_MAX) {
             return OwnerRefusal.WORDS.answer();
         } else if (item.isStolen()) {
@@ -71,36 +71,37 @@ public class OwnershipProofService {
                         .substring(0, HASH_CHARACTERS);
         return item.askedBy("show", request, OPEN_MAX)
                 .then(owner -> ownerActSubmitter.alone(item, () -> {
-                    ownerLinkRepository.deleteExpired(item.id(), item.now());
-                    if (ownerLinkRepository.countOfOwner(
+                    ownerProofLinkRepository.deleteExpired(item.id(), item.now());
+                    if (ownerProofLinkRepository.countOfOwner(
                                     item.id(), owner.since().entry())
                             >= LINKS_MAX) {
                         return OwnerRefusal.TOO_OFTEN.answer();
                     }
-                    ownerLinkRepository.insert(number, item.id(), owner.since().entry(), request);
+                    ownerProofLinkRepository.insert(
+                            number, item.id(), owner.since().entry(), request);
                     return OwnerRequestResult.of(number);
                 }));
     }
 
     /** @param request its subject is the link's number */
-    public OwnerRequestResult<ItemOwnership> end(OwnableItem item, OwnerRequest request) {
-        return change(item, "end", request, () -> ownerLinkRepository.end(item.id(), request.subject()));
+    public OwnerRequestResult<ItemOwnership> end(OwnableItem item, SignedOwnerRequest request) {
+        return change(item, "end", request, () -> ownerProofLinkRepository.end(item.id(), request.subject()));
     }
 
     /** @param request its subject are the four digits that a reader asked for */
-    public OwnerRequestResult<ItemOwnership> answer(OwnableItem item, OwnerRequest request) {
+    public OwnerRequestResult<ItemOwnership> answer(OwnableItem item, SignedOwnerRequest request) {
         return request.subject().matches("[0-9]{4}")
                 ? change(
                         item,
                         "answer",
                         request,
-                        () -> ownerLinkRepository.storeAnswer(item.id(), request.subject(), item.now()))
+                        () -> ownerProofLinkRepository.storeAnswer(item.id(), request.subject(), item.now()))
                 : OwnerRefusal.WORDS.answer();
     }
 
     private OwnerRequestResult<ItemOwnership> change(
-            OwnableItem item, String act, OwnerRequest request, Runnable change) {
-        return item.askedBy(act, request, OwnerRequest.VALID_MAX)
+            OwnableItem item, String act, SignedOwnerRequest request, Runnable change) {
+        return item.askedBy(act, request, SignedOwnerRequest.VALID_MAX)
                 .then(owner -> ownerActSubmitter.alone(item, () -> {
                     change.run();
                     return OwnerRequestResult.of(owner);
@@ -112,7 +113,7 @@ public class OwnershipProofService {
         return Optional.of(number)
                 .filter(given -> given.matches("[0-9A-Z]{5}[0-9a-f]{20}"))
                 .flatMap(given -> batchOwnerRepository.owner(given.substring(0, REF_CHARACTERS)))
-                .flatMap(brand -> databases.inTransaction(brand, () -> ownerLinkRepository.find(number)))
+                .flatMap(brand -> databases.inTransaction(brand, () -> ownerProofLinkRepository.find(number)))
                 .flatMap(row -> ownableItemFinder
                         .findStored(row.item())
                         .filter(item -> item.isOwnedSince(row.since())

@@ -54,7 +54,7 @@ class InnerPartFinder {
     private final Databases databases;
     private final CodeLookup codeLookup;
     private final SupplyOriginService origins;
-    private final ServicePartRepository serviceParts;
+    private final ReplacementPartRepository replacementPartRepository;
     private final ReadModelQueries readModelQueries;
     private final BlockedContentFinder.Factory blockedContentsFactory;
     private final PartQueries partQueries;
@@ -64,14 +64,14 @@ class InnerPartFinder {
             Databases databases,
             CodeLookup codeLookup,
             SupplyOriginService origins,
-            ServicePartRepository serviceParts,
+            ReplacementPartRepository replacementPartRepository,
             ReadModelQueries readModelQueries,
             BlockedContentFinder.Factory blockedContentsFactory,
             PartQueries partQueries) {
         this.databases = databases;
         this.codeLookup = codeLookup;
         this.origins = origins;
-        this.serviceParts = serviceParts;
+        this.replacementPartRepository = replacementPartRepository;
         this.readModelQueries = readModelQueries;
         this.blockedContentsFactory = blockedContentsFactory;
         this.partQueries = partQueries;
@@ -79,8 +79,8 @@ class InnerPartFinder {
 
     /** Empty unless the scanned part is inside a bought part of the item now: by its maker's record, or by an earlier swap. */
     Optional<InnerPart> find(OwnableItem item, String scanned) {
-        List<ServicePartRepository.ServicePart> swaps =
-                databases.readOnly(item.issued().brand(), () -> serviceParts.ofItem(item.id()));
+        List<ReplacementPartRepository.ServicePart> swaps =
+                databases.readOnly(item.issued().brand(), () -> replacementPartRepository.ofItem(item.id()));
         Map<OrganisationId, Optional<LabelledPart>> byBrand = new HashMap<>();
         return originals(item.issued()).stream()
                 .flatMap(original -> byBrand
@@ -92,7 +92,7 @@ class InnerPartFinder {
                 .findFirst();
     }
 
-    private boolean isInside(Original original, LabelledPart part, List<ServicePartRepository.ServicePart> swaps) {
+    private boolean isInside(Original original, LabelledPart part, List<ReplacementPartRepository.ServicePart> swaps) {
         IssuedItem item = part.item();
         return swaps.reversed().stream()
                 .filter(swap -> swap.boughtItem().equals(original.bought().toString())

@@ -17,18 +17,18 @@ public class PartReplacementService {
 
     private final ServiceBookService serviceBookService;
     private final CodeLookup codeLookup;
-    private final ReplacementService replacements;
+    private final WorkshopReplacementService workshopReplacementService;
     private final ChainRulesVersion rules;
 
     @Inject
     PartReplacementService(
             ServiceBookService serviceBookService,
             CodeLookup codeLookup,
-            ReplacementService replacements,
+            WorkshopReplacementService workshopReplacementService,
             ChainRulesVersion rules) {
         this.serviceBookService = serviceBookService;
         this.codeLookup = codeLookup;
-        this.replacements = replacements;
+        this.workshopReplacementService = workshopReplacementService;
         this.rules = rules;
     }
 
@@ -39,7 +39,7 @@ public class PartReplacementService {
             return new PartSwapRecorder.NotSwapped(
                     "", book.isEmpty() ? AfterSalesRefusal.NOT_A_WORKSHOP.textKey() : ChainRulesVersion.TOO_OLD);
         }
-        return withLabels(replacements.replace(book.get(), oldPart, newPart));
+        return withLabels(workshopReplacementService.replace(book.get(), oldPart, newPart));
     }
 
     private PartSwapRecorder.Outcome withLabels(PartSwapRecorder.Outcome outcome) {

@@ -27,7 +27,7 @@ public class ReplacementRecorder {
     private final UnitOfWork unitOfWork;
     private final ServiceBookService serviceBookService;
     private final PartSourceReader sources;
-    private final ServicePartRepository serviceParts;
+    private final ReplacementPartRepository replacementPartRepository;
     private final ProductCatalogue productCatalogue;
 
     @Inject
@@ -35,12 +35,12 @@ public class ReplacementRecorder {
             UnitOfWork unitOfWork,
             ServiceBookService serviceBookService,
             PartSourceReader sources,
-            ServicePartRepository serviceParts,
+            ReplacementPartRepository replacementPartRepository,
             ProductCatalogue productCatalogue) {
         this.unitOfWork = unitOfWork;
         this.serviceBookService = serviceBookService;
         this.sources = sources;
-        this.serviceParts = serviceParts;
+        this.replacementPartRepository = replacementPartRepository;
         this.productCatalogue = productCatalogue;
     }
 
@@ -85,21 +85,21 @@ public class ReplacementRecorder {
     }
 
     /** In a transaction on the brand's database; throws {@link RefusalRollbackException} if the new label of an inner part was put in before. */
-    void store(OwnableItem item, ServiceEntry entry, long submission, ServicePartRepository.ServicePart part) {
-        if (!part.newLabel().isEmpty() && serviceParts.wasPutIn(part.newLabel())) {
+    void store(OwnableItem item, ServiceEntry entry, long submission, ReplacementPartRepository.ServicePart part) {
+        if (!part.newLabel().isEmpty() && replacementPartRepository.wasPutIn(part.newLabel())) {
             throw new RefusalRollbackException(List.of(new MovementRefusal("", "repair.new-used")));
         }
         serviceBookService.insert(item, entry, submission);
-        serviceParts.add(part);
+        replacementPartRepository.add(part);
     }
 
     /** The sources of the parts that were put in, by entry; only the brand's own staff get any. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public Map<String, PartSource> sourcesOfNewParts(ServiceBookService.OpenBook book) {
         Map<String, PartSource> byEntry = new HashMap<>();
-        for (ServicePartRepository.ServicePart part : unitOfWork.readDatabaseOf(
+        for (ReplacementPartRepository.ServicePart part : unitOfWork.readDatabaseOf(
                 book.item().issued().brand(),
-                () -> serviceParts.ofItem(book.item().id()))) {
+                () -> replacementPartRepository.ofItem(book.item().id()))) {
             ItemNumberRange.read(part.newItem())
                     .ifPresent(item -> sources.read(item.ref(), new ItemStateRun.Span(item.first(), item.last()))
                             .forEach(source -> byEntry.put(part.entryId(), source)));

@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.service;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.geo.TimeZones;
-import com.jitrace.app.goods.movement.ReportedSaleService;
+import com.jitrace.app.goods.movement.PartnerReportedSaleService;
 import com.jitrace.app.goods.outcome.MovementBlockReason;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
@@ -19,14 +19,16 @@ import java.util.Optional;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
 public class WorkshopSaleService {
     private final ServiceBookService serviceBookService;
-    private final ReportedSaleService sales;
+    private final PartnerReportedSaleService partnerReportedSaleService;
     private final EventPublisher eventPublisher;
 
     @Inject
     WorkshopSaleService(
-            ServiceBookService serviceBookService, ReportedSaleService sales, EventPublisher eventPublisher) {
+            ServiceBookService serviceBookService,
+            PartnerReportedSaleService partnerReportedSaleService,
+            EventPublisher eventPublisher) {
         this.serviceBookService = serviceBookService;
-        this.sales = sales;
+        this.partnerReportedSaleService = partnerReportedSaleService;
         this.eventPublisher = eventPublisher;
     }
 
@@ -47,7 +49,7 @@ public class WorkshopSaleService {
         String number = item.issued().ref() + " #" + (item.issued().index() + 1);
         String workshop = serviceBookService.workshopName(
                 item.issued().brand(), found.get().party());
-        RecordingResult recorded = sales.record(
+        RecordingResult recorded = partnerReportedSaleService.record(
                 item.issued(),
                 where,
                 day,

@@ -35,7 +35,7 @@ final class NfcTapHistory {
     private int lastBrowserHash;
     private boolean newDoubt;
 
-    NfcTapHistory(IssuedItem item, TagTapRepository.Taps stored) {
+    NfcTapHistory(IssuedItem item, NfcTapRepository.Taps stored) {
         this.item = item;
         Arrays.stream(stored.chips().split(" "))
                 .filter(chip -> !chip.isEmpty())
@@ -109,11 +109,11 @@ final class NfcTapHistory {
                 : Optional.empty();
     }
 
-    TagTapRepository.Taps taps() {
+    NfcTapRepository.Taps taps() {
         String chips = counters.entrySet().stream()
                 .map(chip -> chip.getKey() + ":" + chip.getValue())
                 .collect(Collectors.joining(" "));
-        return new TagTapRepository.Taps(
+        return new NfcTapRepository.Taps(
                 chips, tappedAt, reused, invalid, skipped, doubtedAt, reuseSourceHash, lastBrowserHash);
     }
 }

@@ -16,9 +16,9 @@ import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.document.CommitmentFactory;
 import com.jitrace.app.sync.readmodel.BatchQueries;
-import com.jitrace.app.sync.readmodel.CertificationQueries;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.CertifiedProduct;
+import com.jitrace.app.sync.readmodel.ChainRecordStatusQueries;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -33,8 +33,8 @@ class BatchFactsReader {
     private static final QueryCache.Query<BatchFacts> BATCH = new QueryCache.Query<>(
             facts -> facts.sheet().map(ProductData::memoryBytes).orElse(0),
             "product",
-            CertificationQueries.PRODUCTS_TABLE,
-            CertificationQueries.BATCHES_TABLE);
+            ChainRecordStatusQueries.PRODUCTS_TABLE,
+            ChainRecordStatusQueries.BATCHES_TABLE);
     private static final QueryCache.Query<BatchWarningFlags> FLAGS = new QueryCache.Query<>(Stream.of(
                     List.of(
                             "delivery_report",
@@ -46,8 +46,8 @@ class BatchFactsReader {
                     AlertRepository.TABLES)
             .flatMap(List::stream)
             .toArray(String[]::new));
-    private static final QueryCache.Query<LotFacts> LOT =
-            new QueryCache.Query<>("production_lot", CertificationQueries.LOTS_TABLE, "opening" + QueryCache.OLD_ROWS);
+    private static final QueryCache.Query<LotFacts> LOT = new QueryCache.Query<>(
+            "production_lot", ChainRecordStatusQueries.LOTS_TABLE, "opening" + QueryCache.OLD_ROWS);
     private static final QueryCache.Query<Optional<ProductData>> EARLIER_SHEET =
             new QueryCache.Query<>(sheet -> sheet.map(ProductData::memoryBytes).orElse(0), "product");
 

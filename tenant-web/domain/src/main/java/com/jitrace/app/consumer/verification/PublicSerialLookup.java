@@ -33,7 +33,7 @@ public class PublicSerialLookup {
     private final Databases databases;
     private final DigitalLinkResolver digitalLinkResolver;
     private final CodeLookup codeLookup;
-    private final ProductVerdictService productVerdictService;
+    private final GuessableSerialVerdictService guessableSerialVerdictService;
     private final QueryCache cache;
     private final AdoptedBatchQueries adoptedBatchQueries;
 
@@ -42,13 +42,13 @@ public class PublicSerialLookup {
             Databases databases,
             DigitalLinkResolver digitalLinkResolver,
             CodeLookup codeLookup,
-            ProductVerdictService productVerdictService,
+            GuessableSerialVerdictService guessableSerialVerdictService,
             QueryCache cache,
             AdoptedBatchQueries adoptedBatchQueries) {
         this.databases = databases;
         this.digitalLinkResolver = digitalLinkResolver;
         this.codeLookup = codeLookup;
-        this.productVerdictService = productVerdictService;
+        this.guessableSerialVerdictService = guessableSerialVerdictService;
         this.cache = cache;
         this.adoptedBatchQueries = adoptedBatchQueries;
     }
@@ -88,7 +88,7 @@ public class PublicSerialLookup {
                                 .filter(brand::equals)
                                 .isEmpty())
                         .map(adoption -> adoption.guessable()
-                                ? productVerdictService.of(brand, adoption.productId(), unknown)
+                                ? guessableSerialVerdictService.of(brand, adoption.productId(), unknown)
                                 : unknown));
     }
 }

@@ -5,9 +5,9 @@ import com.jitrace.app.consumer.pagefact.PublishedItemFactQueries;
 import com.jitrace.app.extension.BrandPacks;
 import com.jitrace.app.extension.LabelledValue;
 import com.jitrace.app.extension.PackCaller;
+import com.jitrace.app.extension.PackFieldLabelStore;
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.extension.PackItemView;
-import com.jitrace.app.extension.PackLabelStore;
 import com.jitrace.app.extension.PackPageSection;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
@@ -49,7 +49,7 @@ public class VerdictPackCaller {
     private final OrganisationDirectory organisationDirectory;
     private final PackItemContextFactory packItemContextFactory;
     private final PackCaller packCaller;
-    private final PackLabelStore packLabelStore;
+    private final PackFieldLabelStore packFieldLabelStore;
     private final BrandPhraseRepository brandPhraseRepository;
     private final PublishedItemFactQueries publishedItemFactQueries;
     private final CommitmentOpeningRepository commitmentOpeningRepository;
@@ -60,7 +60,7 @@ public class VerdictPackCaller {
             OrganisationDirectory organisationDirectory,
             PackItemContextFactory packItemContextFactory,
             PackCaller packCaller,
-            PackLabelStore packLabelStore,
+            PackFieldLabelStore packFieldLabelStore,
             BrandPhraseRepository brandPhraseRepository,
             PublishedItemFactQueries publishedItemFactQueries,
             CommitmentOpeningRepository commitmentOpeningRepository) {
@@ -69,7 +69,7 @@ public class VerdictPackCaller {
         this.organisationDirectory = organisationDirectory;
         this.packItemContextFactory = packItemContextFactory;
         this.packCaller = packCaller;
-        this.packLabelStore = packLabelStore;
+        this.packFieldLabelStore = packFieldLabelStore;
         this.publishedItemFactQueries = publishedItemFactQueries;
         this.commitmentOpeningRepository = commitmentOpeningRepository;
     }
@@ -130,7 +130,7 @@ public class VerdictPackCaller {
         BrandPacks packs = databases.readOnly(brand, packItemContextFactory::packs);
         List<PackPageSection> sections = new ArrayList<>();
         items.forEach(one -> sections.addAll(packCaller.consumerSections(one, wanted)));
-        List<LabelledValue> further = packLabelStore.of(packs, furtherValues(verdict, packs), language);
+        List<LabelledValue> further = packFieldLabelStore.of(packs, furtherValues(verdict, packs), language);
         if (!further.isEmpty()) {
             sections.add(new PackPageSection(
                     Texts.in(language).say("packs.own"),
@@ -210,7 +210,8 @@ public class VerdictPackCaller {
                             .filter(document -> !packs.own().description().owns(document.step())
                                     || PublishedItemFactQueries.showsStep(packs.own(), document.step()))
                             .ifPresent(document -> all.put(
-                                    opening.commitment(), packLabelStore.ofStep(packs, document.step(), language))));
+                                    opening.commitment(),
+                                    packFieldLabelStore.ofStep(packs, document.step(), language))));
         }
         return all;
     }

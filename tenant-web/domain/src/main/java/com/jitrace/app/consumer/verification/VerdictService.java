@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.consumer.scananalysis.CheckCountWorker;
 import com.jitrace.app.consumer.scananalysis.PageVisit;
-import com.jitrace.app.consumer.tap.TagTapService;
+import com.jitrace.app.consumer.tap.NfcTapService;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.Code;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -26,7 +26,7 @@ public class VerdictService {
     private final Clock clock;
     private final VerdictReader verdicts;
     private final VerdictPackCaller verdictPackCaller;
-    private final TagTapService tagTapService;
+    private final NfcTapService nfcTapService;
     private final PublicSerialLookup publicSerialLookup;
 
     @Inject
@@ -35,10 +35,10 @@ public class VerdictService {
             Clock clock,
             VerdictReader verdicts,
             VerdictPackCaller verdictPackCaller,
-            TagTapService tagTapService,
+            NfcTapService nfcTapService,
             PublicSerialLookup publicSerialLookup) {
         this.publicSerialLookup = publicSerialLookup;
-        this.tagTapService = tagTapService;
+        this.nfcTapService = nfcTapService;
         this.verdictPackCaller = verdictPackCaller;
         this.checkCountWorker = checkCountWorker;
         this.clock = clock;
@@ -73,7 +73,7 @@ public class VerdictService {
     public String redeemTap(String typed, String data, String mac, PageVisit visit) {
         try {
             return Code.read(typed)
-                    .flatMap(code -> tagTapService.redeem(code, data, mac, visit))
+                    .flatMap(code -> nfcTapService.redeem(code, data, mac, visit))
                     .orElse("");
         } catch (RuntimeException e) {
             logFailure(e);
@@ -86,7 +86,7 @@ public class VerdictService {
         Verdict verdict = answer.verdict();
         try {
             return verdict.item()
-                    .flatMap(item -> tagTapService.read(item, visit.tapReceipt(), visit.userAgent()))
+                    .flatMap(item -> nfcTapService.read(item, visit.tapReceipt(), visit.userAgent()))
                     .map(tap -> new ProvableVerdict(
                             NfcTagVerdictRules.apply(verdict, tap), answer.ground(), answer.checked()))
                     .orElse(answer);

@@ -34,7 +34,7 @@ public class ConnectorCaller {
         return described(route.connector()).anyMatch(connector -> connector.is(kind));
     }
 
-    /** @throws RouteException with the connector's own sentence, or if it is broken */
+    /** @throws IntegrationRouteException with the connector's own sentence, or if it is broken */
     public <C extends Connector, T> T call(
             IntegrationRoute route, Class<C> kind, BiFunction<C, Map<String, String>, T> call) {
         return call(route.connector(), route::setting, kind, call);
@@ -50,7 +50,7 @@ public class ConnectorCaller {
     }
 
     /** What the connector says against these settings. */
-    Optional<RouteFault> settingsFault(RouteForm form) {
+    Optional<IntegrationRouteFault> settingsFault(IntegrationRouteForm form) {
         try {
             described(form.connector())
                     .forEach(known -> call(known.id(), form::setting, Connector.class, (connector, settings) -> {
@@ -58,7 +58,7 @@ public class ConnectorCaller {
                         return true;
                     }));
             return Optional.empty();
-        } catch (RouteException e) {
+        } catch (IntegrationRouteException e) {
             return Optional.of(e.fault());
         }
     }
@@ -78,8 +78,9 @@ public class ConnectorCaller {
         return switch (outcome) {
             case InstalledConnectorRegistry.Returned<T> returned -> returned.value();
             case InstalledConnectorRegistry.Rejected<T> rejected ->
-                throw new RouteException(RouteFault.worded(rejected.code(), rejected.why()));
-            case InstalledConnectorRegistry.Broken<T> broken -> throw new RouteException("routes.connector-broken");
+                throw new IntegrationRouteException(IntegrationRouteFault.worded(rejected.code(), rejected.why()));
+            case InstalledConnectorRegistry.Broken<T> broken ->
+                throw new IntegrationRouteException("routes.connector-broken");
         };
     }
 

@@ -14,24 +14,24 @@ public class DueRouteTask implements ScheduledTask {
 
     private final WorkRunner runner;
     private final Clock clock;
-    private final RouteRepository routeRepository;
+    private final IntegrationRouteRepository integrationRouteRepository;
 
     @Inject
-    DueRouteTask(WorkRunner runner, Clock clock, RouteRepository routeRepository) {
+    DueRouteTask(WorkRunner runner, Clock clock, IntegrationRouteRepository integrationRouteRepository) {
         this.runner = runner;
         this.clock = clock;
-        this.routeRepository = routeRepository;
+        this.integrationRouteRepository = integrationRouteRepository;
     }
 
     /** Lets the route run after the commit. */
     public void wake(String routeId) {
-        routeRepository.setDue(routeId, clock.millis());
+        integrationRouteRepository.setDue(routeId, clock.millis());
         runner.wakeAfterCommit(WorkKind.ROUTES);
     }
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        return look -> routeRepository.firstDueAt();
+        return look -> integrationRouteRepository.firstDueAt();
     }
 
     @Override

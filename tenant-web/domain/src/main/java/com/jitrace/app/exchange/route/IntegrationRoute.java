@@ -35,7 +35,7 @@ public record IntegrationRoute(
             long dueAt,
             long leaseUntil,
             int failures,
-            List<RouteFault> faults) {}
+            List<IntegrationRouteFault> faults) {}
 
     public String setting(String field) {
         return settings.getOrDefault(field, "");

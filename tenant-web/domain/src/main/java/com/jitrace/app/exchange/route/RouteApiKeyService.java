@@ -3,8 +3,8 @@ package com.jitrace.app.exchange.route;
 import com.jitrace.app.organisation.account.ApiKeyAuthenticator;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.ApiKeyService;
+import com.jitrace.app.organisation.account.ApiKeySettings;
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.account.KeyRequest;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.UserActionChannel;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
@@ -25,7 +25,7 @@ public class RouteApiKeyService {
     private final GrantorQueries grantorQueries;
     private final CurrentUser user;
     private final Databases databases;
-    private final RouteRepository routeRepository;
+    private final IntegrationRouteRepository integrationRouteRepository;
 
     @Inject
     RouteApiKeyService(
@@ -34,13 +34,13 @@ public class RouteApiKeyService {
             GrantorQueries grantorQueries,
             CurrentUser user,
             Databases databases,
-            RouteRepository routeRepository) {
+            IntegrationRouteRepository integrationRouteRepository) {
         this.apiKeyService = apiKeyService;
         this.apiKeyAuthenticator = apiKeyAuthenticator;
         this.grantorQueries = grantorQueries;
         this.user = user;
         this.databases = databases;
-        this.routeRepository = routeRepository;
+        this.integrationRouteRepository = integrationRouteRepository;
     }
 
     /** Makes the key's holder the user of this request context. */
@@ -50,13 +50,13 @@ public class RouteApiKeyService {
                 .holderById(key)
                 .map(ApiKeyAuthenticator.KeyHolder::who)
                 .filter(one -> one.organisation().equals(organisation))
-                .orElseThrow(() -> new RouteException("routes.key-ended"));
+                .orElseThrow(() -> new IntegrationRouteException("routes.key-ended"));
         if (!grantorQueries.holds(route.grantor())) {
-            throw new RouteException("routes.access-ended");
+            throw new IntegrationRouteException("routes.access-ended");
         }
         if (!key.equals(route.key())) {
             databases.inTransaction(organisation, () -> {
-                routeRepository.replaceKey(route.id(), route.key(), key);
+                integrationRouteRepository.replaceKey(route.id(), route.key(), key);
                 return true;
             });
         }
@@ -69,7 +69,7 @@ public class RouteApiKeyService {
     }
 
     /** The signed-in person's keys that a route of this kind can have. */
-    public List<ApiKeyService.Key> usable(RouteKind kind) {
+    public List<ApiKeyService.Key> usable(IntegrationRouteKind kind) {
         return apiKeyService.own().stream()
                 .filter(key -> key.state() == ApiKeyService.State.VALID
                         && (key.scopes().contains(ApiKeyScope.ALL)
@@ -78,7 +78,7 @@ public class RouteApiKeyService {
     }
 
     /** The id of the chosen key or of a new one, whose secret nobody learns; empty if the person cannot have it. */
-    Optional<String> choose(RouteKind kind, RouteForm form) {
+    Optional<String> choose(IntegrationRouteKind kind, IntegrationRouteForm form) {
         if (!form.key().isEmpty()) {
             return usable(kind).stream()
                     .map(ApiKeyService.Key::id)
@@ -86,7 +86,7 @@ public class RouteApiKeyService {
                     .findFirst();
         }
         return apiKeyService
-                .create(new KeyRequest(form.name(), Set.of(kind.scope()), KeyRequest.VALID_MAX))
+                .create(new ApiKeySettings(form.name(), Set.of(kind.scope()), ApiKeySettings.VALID_MAX))
                 .flatMap(apiKeyAuthenticator::idOf);
     }
 }

@@ -11,7 +11,7 @@ public record RouteDocument(String id, String name, String arrival, String conte
     private static final int NAME_CHARACTERS_MAX = 200;
 
     public RouteDocument {
-        name = RouteFault.cut(name, NAME_CHARACTERS_MAX);
+        name = IntegrationRouteFault.cut(name, NAME_CHARACTERS_MAX);
     }
 
     public boolean isFile() {

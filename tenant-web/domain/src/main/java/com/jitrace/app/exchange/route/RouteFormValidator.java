@@ -39,11 +39,11 @@ class RouteFormValidator {
     }
 
     /** Stored secrets are kept only for the same server, because otherwise anybody who may edit the route could have them sent to their own. */
-    RouteForm complete(RouteKind kind, RouteForm form, Map<String, String> stored) {
+    IntegrationRouteForm complete(IntegrationRouteKind kind, IntegrationRouteForm form, Map<String, String> stored) {
         boolean sameServer = Stream.of("address", "sftp-address")
                 .allMatch(id -> form.setting(id).equals(stored.getOrDefault(id, "")));
         Map<String, String> values = new HashMap<>(form.settings());
-        for (RouteField field : kind.fields()) {
+        for (IntegrationRouteField field : kind.fields()) {
             if (!form.setting(field.id()).isEmpty()) {
                 continue;
             }
@@ -63,7 +63,7 @@ class RouteFormValidator {
         return form.with(form.key(), values);
     }
 
-    List<FieldFault> faults(RouteKind kind, RouteForm form) {
+    List<FieldFault> faults(IntegrationRouteKind kind, IntegrationRouteForm form) {
         List<FieldFault> faults = new ArrayList<>();
         if (form.name().isEmpty() || form.name().length() > NAME_CHARACTERS_MAX) {
             faults.add(FieldFault.of("name", "routes.form.name", NAME_CHARACTERS_MAX));
@@ -91,7 +91,7 @@ class RouteFormValidator {
         return faults;
     }
 
-    private Optional<LocalisableMessage> fault(RouteField field, String value) {
+    private Optional<LocalisableMessage> fault(IntegrationRouteField field, String value) {
         if (value.isEmpty()) {
             return unless(!field.required(), "routes.form.missing");
         }
@@ -147,7 +147,7 @@ class RouteFormValidator {
         }
     }
 
-    private static boolean isPair(RouteField field, String line) {
+    private static boolean isPair(IntegrationRouteField field, String line) {
         String[] pair = line.split("=", 2);
         return pair.length == 2
                 && !pair[0].isBlank()

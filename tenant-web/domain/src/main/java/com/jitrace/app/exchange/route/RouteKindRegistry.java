@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.route;
 
-import com.jitrace.app.exchange.route.RouteField.Input;
-import com.jitrace.app.exchange.route.RouteKind.Work;
+import com.jitrace.app.exchange.route.IntegrationRouteField.Input;
+import com.jitrace.app.exchange.route.IntegrationRouteKind.Work;
 import com.jitrace.app.extension.ConnectorDescription;
 import com.jitrace.app.extension.InstalledConnectorRegistry;
 import com.jitrace.app.goods.movement.step.ImportableAct;
@@ -19,10 +19,11 @@ import java.util.stream.Stream;
 /** The kinds of route: those of the installed connectors, and tables and EPCIS, which the platform reads and writes itself. */
 @ApplicationScoped
 public class RouteKindRegistry {
-    private static final RouteField ADDRESS = RouteField.mandatory("address", Input.LINE);
-    private static final RouteField ON_FAULT = RouteField.choice("on-fault", List.of("nothing", "rest"));
+    private static final IntegrationRouteField ADDRESS = IntegrationRouteField.mandatory("address", Input.LINE);
+    private static final IntegrationRouteField ON_FAULT =
+            IntegrationRouteField.choice("on-fault", List.of("nothing", "rest"));
 
-    private final List<RouteKind> kinds = new ArrayList<>();
+    private final List<IntegrationRouteKind> kinds = new ArrayList<>();
 
     @Inject
     RouteKindRegistry(InstalledConnectorRegistry installedConnectorRegistry) {
@@ -33,17 +34,17 @@ public class RouteKindRegistry {
                 "tables-in",
                 Work.TABLES_IN,
                 in,
-                RouteField.choice("act", ImportableAct.allWritten()),
+                IntegrationRouteField.choice("act", ImportableAct.allWritten()),
                 ON_FAULT,
-                RouteField.optional("ignore", Input.LINE));
+                IntegrationRouteField.optional("ignore", Input.LINE));
         addOwn(
                 "tables-out",
                 Work.TABLES_OUT,
                 out,
-                RouteField.choice("table", List.of("movements", "stock")),
-                RouteField.choice("format", List.of("csv", "xlsx")));
+                IntegrationRouteField.choice("table", List.of("movements", "stock")),
+                IntegrationRouteField.choice("format", List.of("csv", "xlsx")));
         addOwn("epcis-in", Work.EPCIS_IN, in, ON_FAULT);
-        addOwn("epcis-out", Work.EPCIS_OUT, out, RouteField.choice("format", List.of("json", "xml")));
+        addOwn("epcis-out", Work.EPCIS_OUT, out, IntegrationRouteField.choice("format", List.of("json", "xml")));
         for (ConnectorDescription connector : installedConnectorRegistry.all()) {
             Stream.of(RouteTransportKind.values())
                     .filter(place -> serves(connector, place))
@@ -51,16 +52,16 @@ public class RouteKindRegistry {
         }
     }
 
-    List<RouteKind> all() {
+    List<IntegrationRouteKind> all() {
         return List.copyOf(kinds);
     }
 
-    /** @throws RouteException if the operator has removed its connector */
-    public RouteKind of(IntegrationRoute route) {
+    /** @throws IntegrationRouteException if the operator has removed its connector */
+    public IntegrationRouteKind of(IntegrationRoute route) {
         return kinds.stream()
                 .filter(kind -> kind.connector().equals(route.connector()) && kind.place() == route.place())
                 .findFirst()
-                .orElseThrow(() -> new RouteException("routes.no-connector", route.connector()));
+                .orElseThrow(() -> new IntegrationRouteException("routes.no-connector", route.connector()));
     }
 
     private static boolean serves(ConnectorDescription connector, RouteTransportKind place) {
@@ -71,9 +72,9 @@ public class RouteKindRegistry {
         };
     }
 
-    private void addOwn(String id, Work work, List<RouteTransportKind> places, RouteField... own) {
+    private void addOwn(String id, Work work, List<RouteTransportKind> places, IntegrationRouteField... own) {
         for (RouteTransportKind place : places) {
-            kinds.add(new RouteKind(
+            kinds.add(new IntegrationRouteKind(
                     id,
                     place,
                     BilingualText.of("routes.name." + id),
@@ -85,13 +86,13 @@ public class RouteKindRegistry {
 
     private void add(ConnectorDescription connector, RouteTransportKind place) {
         boolean shop = connector.is(ShopConnector.class);
-        List<RouteField> fields = new ArrayList<>();
+        List<IntegrationRouteField> fields = new ArrayList<>();
         if (place == RouteTransportKind.HTTP || shop) {
             fields.add(ADDRESS);
         }
         connector
                 .settings()
-                .forEach(one -> fields.add(new RouteField(
+                .forEach(one -> fields.add(new IntegrationRouteField(
                         one.id(),
                         connector.text(one.id()),
                         one.secret() ? Input.SECRET : Input.LINE,
@@ -104,11 +105,11 @@ public class RouteKindRegistry {
         }
         fields.addAll(
                 shop
-                        ? List.of(RouteField.optional("products", Input.PAIRS))
+                        ? List.of(IntegrationRouteField.optional("products", Input.PAIRS))
                         : List.of(
-                                RouteField.optional("region", Input.LINE),
-                                RouteField.optional("partners", Input.PAIRS)));
-        kinds.add(new RouteKind(
+                                IntegrationRouteField.optional("region", Input.LINE),
+                                IntegrationRouteField.optional("partners", Input.PAIRS)));
+        kinds.add(new IntegrationRouteKind(
                 connector.id(),
                 place,
                 connector.text("name"),
@@ -117,17 +118,17 @@ public class RouteKindRegistry {
                 List.copyOf(fields)));
     }
 
-    private static List<RouteField> fieldsOf(RouteTransportKind place) {
+    private static List<IntegrationRouteField> fieldsOf(RouteTransportKind place) {
         return switch (place) {
             case FOLDER -> List.of();
             case SFTP ->
                 List.of(
-                        RouteField.mandatory("sftp-address", Input.LINE),
-                        RouteField.optional("sftp-host-key", Input.LINE),
-                        RouteField.optional("sftp-password", Input.SECRET),
-                        RouteField.optional("sftp-private-key", Input.SECRET_LINES));
-            case HTTP -> List.of(RouteField.optional("since", Input.LINE));
-            case HOOK -> List.of(RouteField.mandatory("hook-secret", Input.SECRET));
+                        IntegrationRouteField.mandatory("sftp-address", Input.LINE),
+                        IntegrationRouteField.optional("sftp-host-key", Input.LINE),
+                        IntegrationRouteField.optional("sftp-password", Input.SECRET),
+                        IntegrationRouteField.optional("sftp-private-key", Input.SECRET_LINES));
+            case HTTP -> List.of(IntegrationRouteField.optional("since", Input.LINE));
+            case HOOK -> List.of(IntegrationRouteField.mandatory("hook-secret", Input.SECRET));
         };
     }
 }

@@ -47,7 +47,7 @@ class RouteReceiptRepository {
 
     void write(RouteReceipt receipt) {
         RouteDocument document = receipt.document();
-        DocumentResult outcome = receipt.outcome();
+        RouteDocumentResult outcome = receipt.outcome();
         Sql.of(
                         "REPLACE INTO route_receipt (id, route_id, name, arrival, content, state, count, submissions, capture, faults, changed_at) VALUES (?)",
                         List.of(
@@ -58,9 +58,9 @@ class RouteReceiptRepository {
                                 document.content(),
                                 outcome.state().name(),
                                 outcome.count(),
-                                RouteJson.write(outcome.submissions()),
+                                IntegrationRouteJson.write(outcome.submissions()),
                                 outcome.capture(),
-                                RouteJson.write(outcome.faults()),
+                                IntegrationRouteJson.write(outcome.faults()),
                                 receipt.changedAt()))
                 .execute(session);
     }
@@ -70,12 +70,12 @@ class RouteReceiptRepository {
                 row.getString("route_id"),
                 new RouteDocument(
                         row.getString("id"), row.getString("name"), row.getString("arrival"), row.getString("content")),
-                new DocumentResult(
-                        DocumentResult.State.valueOf(row.getString("state")),
+                new RouteDocumentResult(
+                        RouteDocumentResult.State.valueOf(row.getString("state")),
                         row.getInt("count"),
-                        RouteJson.list(row.getString("submissions"), Long[].class),
+                        IntegrationRouteJson.list(row.getString("submissions"), Long[].class),
                         row.getString("capture"),
-                        RouteJson.list(row.getString("faults"), RouteFault[].class)),
+                        IntegrationRouteJson.list(row.getString("faults"), IntegrationRouteFault[].class)),
                 row.getLong("changed_at"));
     }
 
@@ -118,7 +118,7 @@ class RouteReceiptRepository {
                 .number(session);
     }
 
-    List<RouteReceipt> inState(String routeId, DocumentResult.State state) {
+    List<RouteReceipt> inState(String routeId, RouteDocumentResult.State state) {
         return newest(Sql.of("route_id = ? AND state = ?", routeId, state.name()));
     }
 

@@ -16,18 +16,18 @@ public class RouteReceiptService {
     private final UnitOfWork unitOfWork;
     private final EventPublisher eventPublisher;
     private final RouteReceiptRepository routeReceiptRepository;
-    private final RouteRepository routeRepository;
+    private final IntegrationRouteRepository integrationRouteRepository;
 
     @Inject
     RouteReceiptService(
             UnitOfWork unitOfWork,
             EventPublisher eventPublisher,
             RouteReceiptRepository routeReceiptRepository,
-            RouteRepository routeRepository) {
+            IntegrationRouteRepository integrationRouteRepository) {
         this.unitOfWork = unitOfWork;
         this.eventPublisher = eventPublisher;
         this.routeReceiptRepository = routeReceiptRepository;
-        this.routeRepository = routeRepository;
+        this.integrationRouteRepository = integrationRouteRepository;
     }
 
     public Optional<RouteReceipt> find(String id) {
@@ -41,13 +41,13 @@ public class RouteReceiptService {
     /** Leaves the document to the next run; the caller has locked the route. */
     public RouteReceipt queue(IntegrationRoute route, RouteDocument document) {
         if (routeReceiptRepository.countQueued(route.id()) >= QUEUED_MAX) {
-            throw new RouteException("routes.queue-full", QUEUED_MAX);
+            throw new IntegrationRouteException("routes.queue-full", QUEUED_MAX);
         }
-        return replace(route, document, DocumentResult.of(DocumentResult.State.QUEUED, 0, List.of()));
+        return replace(route, document, RouteDocumentResult.of(RouteDocumentResult.State.QUEUED, 0, List.of()));
     }
 
     /** Some of the route's receipts in this state. */
-    public List<RouteReceipt> inState(IntegrationRoute route, DocumentResult.State state) {
+    public List<RouteReceipt> inState(IntegrationRoute route, RouteDocumentResult.State state) {
         return unitOfWork.inTransaction(() -> routeReceiptRepository.inState(route.id(), state));
     }
 
@@ -56,38 +56,38 @@ public class RouteReceiptService {
         return unitOfWork.inTransaction(() -> routeReceiptRepository.unsettled(route.id()));
     }
 
-    public RouteReceipt issue(IntegrationRoute route, RouteDocument document, DocumentResult outcome) {
+    public RouteReceipt issue(IntegrationRoute route, RouteDocument document, RouteDocumentResult outcome) {
         return unitOfWork.inTransaction(() -> issue(route, document, () -> outcome));
     }
 
     /** Does the work unless the document has its answer; work and receipt are one transaction, which must begin with this call. */
-    public RouteReceipt issue(IntegrationRoute route, RouteDocument document, Supplier<DocumentResult> work) {
-        routeRepository.lock(route.id());
+    public RouteReceipt issue(IntegrationRoute route, RouteDocument document, Supplier<RouteDocumentResult> work) {
+        integrationRouteRepository.lock(route.id());
         return routeReceiptRepository
                 .find(document.id())
                 .filter(earlier -> earlier.answers(document))
                 .orElseGet(() -> replace(route, document, work.get()));
     }
 
-    /** Writes the receipt whether or not there is one; the caller has {@linkplain RouteRepository#lock locked} the route. */
-    public RouteReceipt replace(IntegrationRoute route, RouteDocument document, DocumentResult outcome) {
+    /** Writes the receipt whether or not there is one; the caller has {@linkplain IntegrationRouteRepository#lock locked} the route. */
+    public RouteReceipt replace(IntegrationRoute route, RouteDocument document, RouteDocumentResult outcome) {
         RouteReceipt receipt = new RouteReceipt(route.id(), document, outcome, unitOfWork.now());
         routeReceiptRepository.write(receipt);
-        boolean rowsLeftOut = outcome.state() == DocumentResult.State.RECORDED
+        boolean rowsLeftOut = outcome.state() == RouteDocumentResult.State.RECORDED
                 && outcome.faults().stream().anyMatch(fault -> fault.line() > 0);
-        if (outcome.state() == DocumentResult.State.FAILED || rowsLeftOut) {
+        if (outcome.state() == RouteDocumentResult.State.FAILED || rowsLeftOut) {
             report(route, document.name(), outcome.faults());
         }
         return receipt;
     }
 
     /** @param document its name, or "" when the route itself fails */
-    public void report(IntegrationRoute route, String document, List<RouteFault> faults) {
+    public void report(IntegrationRoute route, String document, List<IntegrationRouteFault> faults) {
         eventPublisher.publish(new ExchangeFailedEvent(
                 unitOfWork.newId(),
                 route.id(),
                 route.name(),
                 document,
-                faults.stream().map(RouteFault::code).distinct().toList()));
+                faults.stream().map(IntegrationRouteFault::code).distinct().toList()));
     }
 }

@@ -19,14 +19,15 @@ public class RouteSecretStore {
     private final Databases databases;
     private final Keyring keyring;
     private final Clock clock;
-    private final RouteRepository routeRepository;
+    private final IntegrationRouteRepository integrationRouteRepository;
 
     @Inject
-    RouteSecretStore(Databases databases, Keyring keyring, Clock clock, RouteRepository routeRepository) {
+    RouteSecretStore(
+            Databases databases, Keyring keyring, Clock clock, IntegrationRouteRepository integrationRouteRepository) {
         this.databases = databases;
         this.keyring = keyring;
         this.clock = clock;
-        this.routeRepository = routeRepository;
+        this.integrationRouteRepository = integrationRouteRepository;
     }
 
     public IntegrationRoute open(OrganisationId organisation, IntegrationRoute route) {
@@ -34,31 +35,37 @@ public class RouteSecretStore {
         return databases
                 .inTransaction(
                         organisation,
-                        () -> routeRepository.settingsAndKey(route.id()).map(stored -> {
-                            Map<String, String> all = new HashMap<>(RouteJson.texts(stored.getKey()));
-                            all.putAll(RouteJson.texts(new String(
-                                    keyring.unwrapSecret(organisation, KIND, route.id(), stored.getValue()),
-                                    StandardCharsets.UTF_8)));
-                            return new IntegrationRoute(
-                                    route.id(),
-                                    route.name(),
-                                    route.connector(),
-                                    route.place(),
-                                    Map.copyOf(all),
-                                    route.key(),
-                                    route.grantor(),
-                                    route.everyMinutes(),
-                                    route.state());
-                        }))
-                .orElseThrow(() -> new RouteException("routes.gone"));
+                        () -> integrationRouteRepository
+                                .settingsAndKey(route.id())
+                                .map(stored -> {
+                                    Map<String, String> all =
+                                            new HashMap<>(IntegrationRouteJson.texts(stored.getKey()));
+                                    all.putAll(IntegrationRouteJson.texts(new String(
+                                            keyring.unwrapSecret(organisation, KIND, route.id(), stored.getValue()),
+                                            StandardCharsets.UTF_8)));
+                                    return new IntegrationRoute(
+                                            route.id(),
+                                            route.name(),
+                                            route.connector(),
+                                            route.place(),
+                                            Map.copyOf(all),
+                                            route.key(),
+                                            route.grantor(),
+                                            route.everyMinutes(),
+                                            route.state());
+                                }))
+                .orElseThrow(() -> new IntegrationRouteException("routes.gone"));
     }
 
-    void save(String id, RouteKind kind, RouteForm form) {
+    void save(String id, IntegrationRouteKind kind, IntegrationRouteForm form) {
         Map<String, String> plain = new TreeMap<>();
         Map<String, String> secret = new TreeMap<>();
         kind.fields().forEach(field -> (field.isSecret() ? secret : plain).put(field.id(), form.setting(field.id())));
         byte[] wrapped = keyring.wrapSecret(
-                databases.workingFor(), KIND, id, RouteJson.write(secret).getBytes(StandardCharsets.UTF_8));
-        routeRepository.save(id, form.with(form.key(), plain), wrapped, clock.millis());
+                databases.workingFor(),
+                KIND,
+                id,
+                IntegrationRouteJson.write(secret).getBytes(StandardCharsets.UTF_8));
+        integrationRouteRepository.save(id, form.with(form.key(), plain), wrapped, clock.millis());
     }
 }

@@ -31,20 +31,20 @@ public class RuleSetPublicationService {
     private final RuleSetRepository ruleSets;
     private final JobService jobService;
     private final OrganisationDirectory organisationDirectory;
-    private final RuleSetNoteRepository notes;
+    private final RuleSetAnchorRepository ruleSetAnchorRepository;
 
     @Inject
     RuleSetPublicationService(
             UnitOfWork unitOfWork,
             RuleSetRepository ruleSets,
             JobService jobService,
-            RuleSetNoteRepository notes,
+            RuleSetAnchorRepository ruleSetAnchorRepository,
             OrganisationDirectory organisationDirectory) {
         this.organisationDirectory = organisationDirectory;
         this.unitOfWork = unitOfWork;
         this.ruleSets = ruleSets;
         this.jobService = jobService;
-        this.notes = notes;
+        this.ruleSetAnchorRepository = ruleSetAnchorRepository;
     }
 
     /** Empty without a draft. */
@@ -74,13 +74,13 @@ public class RuleSetPublicationService {
             List<Long> submissions = new ArrayList<>();
             if (!needsNote(draft, inForce)) {
                 ruleSets.addWithoutNote(draft, who.accountId(), now);
-            } else if (!notes.arePossible()) {
+            } else if (!ruleSetAnchorRepository.arePossible()) {
                 return SaveResult.NotStored.of("", "own-rules.chain-too-old");
             } else if (stored.getDryRun().isEmpty() && needsDryRun(draft, inForce)) {
                 return SaveResult.NotStored.of("", "own-rules.try-first");
             } else {
                 String content = stored.getContent().orElseThrow();
-                RuleSetNoteRepository.Sent note = notes.send(who, party, number, content);
+                RuleSetAnchorRepository.Sent note = ruleSetAnchorRepository.send(who, party, number, content);
                 PublishedRuleSet version = new PublishedRuleSet(number, content, who.accountId(), now);
                 version.awaitNote(note.commitment(), note.outboxId());
                 ruleSets.add(version);

@@ -43,18 +43,18 @@ public class RuleSetService {
 
     private final UnitOfWork unitOfWork;
     private final RuleSetRepository ruleSets;
-    private final RuleSetNoteTask notes;
+    private final RuleSetAnchorTask ruleSetAnchorTask;
 
     @Inject
-    RuleSetService(UnitOfWork unitOfWork, RuleSetRepository ruleSets, RuleSetNoteTask notes) {
-        this.notes = notes;
+    RuleSetService(UnitOfWork unitOfWork, RuleSetRepository ruleSets, RuleSetAnchorTask ruleSetAnchorTask) {
+        this.ruleSetAnchorTask = ruleSetAnchorTask;
         this.unitOfWork = unitOfWork;
         this.ruleSets = ruleSets;
     }
 
     /** Does not wait for the next maintenance to put a version in force whose note is final. */
     public Overview overview() {
-        notes.run(unitOfWork.user().organisation());
+        ruleSetAnchorTask.run(unitOfWork.user().organisation());
         return unitOfWork.inTransaction(() -> {
             RuleSetDraft draft = ruleSets.draft();
             return new Overview(

@@ -6,8 +6,8 @@ import com.jitrace.app.extension.LabelledValue;
 import com.jitrace.app.extension.PackCaller;
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.extension.PackField;
+import com.jitrace.app.extension.PackFieldLabelStore;
 import com.jitrace.app.extension.PackFieldSet;
-import com.jitrace.app.extension.PackLabelStore;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.Language;
@@ -29,7 +29,7 @@ public class ProductPackFields {
     private final UnitOfWork unitOfWork;
     private final EnabledPackCache enabledPackCache;
     private final PackCaller packCaller;
-    private final PackLabelStore packLabelStore;
+    private final PackFieldLabelStore packFieldLabelStore;
     private final ProductRepository productRepository;
 
     @Inject
@@ -37,12 +37,12 @@ public class ProductPackFields {
             UnitOfWork unitOfWork,
             EnabledPackCache enabledPackCache,
             PackCaller packCaller,
-            PackLabelStore packLabelStore,
+            PackFieldLabelStore packFieldLabelStore,
             ProductRepository productRepository) {
         this.unitOfWork = unitOfWork;
         this.enabledPackCache = enabledPackCache;
         this.packCaller = packCaller;
-        this.packLabelStore = packLabelStore;
+        this.packFieldLabelStore = packFieldLabelStore;
         this.productRepository = productRepository;
     }
 
@@ -65,7 +65,7 @@ public class ProductPackFields {
 
     /** Also the values of packs that are off or gone. */
     public List<LabelledValue> labelled(Map<String, String> values, Language language) {
-        return packLabelStore.of(own(), values, language);
+        return packFieldLabelStore.of(own(), values, language);
     }
 
     /** Checks many rows with the fields as they are now. */

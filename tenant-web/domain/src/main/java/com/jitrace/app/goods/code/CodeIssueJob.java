@@ -9,8 +9,8 @@ import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.outbox.CertifiedDecisionQueries;
 import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.outbox.OutboxRestoreQueries;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
 import com.jitrace.app.sync.readmodel.RightsQueries;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -54,9 +54,9 @@ public class CodeIssueJob implements JobHandler {
 
     private final ProductRepository productRepository;
     private final CodeBatchRepository codeBatchRepository;
-    private final CodeTreeRepository codeTreeRepository;
+    private final CodeMerkleTreeRepository codeMerkleTreeRepository;
     private final HiddenCodeRangeRepository hiddenCodeRangeRepository;
-    private final CertifiedDecisionQueries certifiedDecisionQueries;
+    private final OutboxRestoreQueries outboxRestoreQueries;
     private final RightsQueries rightsQueries;
 
     @Inject
@@ -66,9 +66,9 @@ public class CodeIssueJob implements JobHandler {
             Outbox outbox,
             ProductRepository productRepository,
             CodeBatchRepository codeBatchRepository,
-            CodeTreeRepository codeTreeRepository,
+            CodeMerkleTreeRepository codeMerkleTreeRepository,
             HiddenCodeRangeRepository hiddenCodeRangeRepository,
-            CertifiedDecisionQueries certifiedDecisionQueries,
+            OutboxRestoreQueries outboxRestoreQueries,
             RightsQueries rightsQueries) {
 
         this.databases = databases;
@@ -76,9 +76,9 @@ public class CodeIssueJob implements JobHandler {
         this.outbox = outbox;
         this.productRepository = productRepository;
         this.codeBatchRepository = codeBatchRepository;
-        this.codeTreeRepository = codeTreeRepository;
+        this.codeMerkleTreeRepository = codeMerkleTreeRepository;
         this.hiddenCodeRangeRepository = hiddenCodeRangeRepository;
-        this.certifiedDecisionQueries = certifiedDecisionQueries;
+        this.outboxRestoreQueries = outboxRestoreQueries;
         this.rightsQueries = rightsQueries;
     }
 
@@ -113,7 +113,7 @@ public class CodeIssueJob implements JobHandler {
     public long send(SignedInUser who, String ref, CommitmentTree tree) {
         CodeBatch batch = codeBatchRepository.find(ref).orElseThrow();
         CertifiedLicence licence = rightsQueries.findLicence(batch.licenceId()).orElseThrow();
-        codeTreeRepository.insert(new CommitmentTreeNodes(ref, tree));
+        codeMerkleTreeRepository.insert(new CommitmentTreeNodes(ref, tree));
         IssueCodesStatement issue = new IssueCodesStatement(
                 ref,
                 licence.brand(),
@@ -129,8 +129,7 @@ public class CodeIssueJob implements JobHandler {
      * Completes a batch that the chain has and a restored database lacks; repeatable. False if its codes cannot be found, because an earlier release
      * gave it a random key.
      */
-    public boolean recover(
-            OrganisationId brand, CertifiedDecisionQueries.Certified certified, IssueCodesStatement issue) {
+    public boolean recover(OrganisationId brand, OutboxRestoreQueries.Certified certified, IssueCodesStatement issue) {
         Optional<CodeBatch> found = databases.inTransaction(
                 brand,
                 () -> codeBatchRepository.find(issue.batch()).or(() -> withDerivedKey(brand, issue, certified.time())));
@@ -143,8 +142,8 @@ public class CodeIssueJob implements JobHandler {
         CommitmentTree tree = new Unissued(batch, key).tree();
         return tree.root().hex().equals(issue.root())
                 && databases.inTransaction(brand, () -> {
-                    codeBatchRepository.merge(batch).sent(tree, certifiedDecisionQueries.add(certified, issue));
-                    codeTreeRepository.insert(new CommitmentTreeNodes(issue.batch(), tree));
+                    codeBatchRepository.merge(batch).sent(tree, outboxRestoreQueries.add(certified, issue));
+                    codeMerkleTreeRepository.insert(new CommitmentTreeNodes(issue.batch(), tree));
                     codeBatchRepository.flush();
                     // whether its labels have hidden codes is lost too, and their buyers must be able to register
                     hiddenCodeRangeRepository.add(issue.batch(), 0, issue.count() - 1);

@@ -12,7 +12,7 @@ import jakarta.inject.Inject;
  */
 @ApplicationScoped
 class CommitmentTreeCache {
-    private final CodeTreeRepository codeTreeRepository;
+    private final CodeMerkleTreeRepository codeMerkleTreeRepository;
     /** Enough for the trees of about thirty million codes. */
     private static final long BYTES_MAX = 32L << 20;
 
@@ -25,12 +25,12 @@ class CommitmentTreeCache {
             .build();
 
     @Inject
-    CommitmentTreeCache(CodeTreeRepository codeTreeRepository) {
-        this.codeTreeRepository = codeTreeRepository;
+    CommitmentTreeCache(CodeMerkleTreeRepository codeMerkleTreeRepository) {
+        this.codeMerkleTreeRepository = codeMerkleTreeRepository;
     }
 
     /** The tree of an item's batch; in a transaction on its brand's database. */
     CommitmentTree of(IssuedItem item) {
-        return trees.get(new Whose(item.brand(), item.ref()), whose -> codeTreeRepository.treeOf(item));
+        return trees.get(new Whose(item.brand(), item.ref()), whose -> codeMerkleTreeRepository.treeOf(item));
     }
 }

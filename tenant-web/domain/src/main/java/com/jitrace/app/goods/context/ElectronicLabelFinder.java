@@ -65,7 +65,7 @@ public class ElectronicLabelFinder {
     private final Databases databases;
     private final ProductCatalogue productCatalogue;
     private final PackItemContextFactory packItemContextFactory;
-    private final ContextFactCache contextFactCache;
+    private final PackContextCache packContextCache;
     private final PackCaller packCaller;
     private final BrandPhraseRepository brandPhraseRepository;
     private final Clock clock;
@@ -77,7 +77,7 @@ public class ElectronicLabelFinder {
             Databases databases,
             ProductCatalogue productCatalogue,
             PackItemContextFactory packItemContextFactory,
-            ContextFactCache contextFactCache,
+            PackContextCache packContextCache,
             PackCaller packCaller,
             BrandPhraseRepository brandPhraseRepository,
             Clock clock,
@@ -86,7 +86,7 @@ public class ElectronicLabelFinder {
         this.databases = databases;
         this.productCatalogue = productCatalogue;
         this.packItemContextFactory = packItemContextFactory;
-        this.contextFactCache = contextFactCache;
+        this.packContextCache = packContextCache;
         this.packCaller = packCaller;
         this.brandPhraseRepository = brandPhraseRepository;
         this.clock = clock;
@@ -130,7 +130,7 @@ public class ElectronicLabelFinder {
                     .flatMap(digits -> productVersionRepository.sheetNumbered(product.id(), Integer.parseInt(digits)));
         }
         // nothing says which recipe a lot has until its first item is released
-        return contextFactCache
+        return packContextCache
                 .lot(product.id(), asked.value())
                 .flatMap(lot -> releasedItemQueries.firstOfLot(lot.id()))
                 .flatMap(time -> productVersionRepository.sheetAt(product.id(), time));

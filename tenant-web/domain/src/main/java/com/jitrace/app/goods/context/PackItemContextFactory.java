@@ -48,7 +48,7 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class PackItemContextFactory {
     private final EnabledPackCache enabledPackCache;
-    private final ContextFactCache contextFactCache;
+    private final PackContextCache packContextCache;
     private final PartnerLookup partnerLookup;
     private final List<PassportValues> passports;
     private final PartnershipRepository partnershipRepository;
@@ -59,7 +59,7 @@ public class PackItemContextFactory {
     @Inject
     PackItemContextFactory(
             EnabledPackCache enabledPackCache,
-            ContextFactCache contextFactCache,
+            PackContextCache packContextCache,
             PartnerLookup partnerLookup,
             @Any Instance<PassportValues> passports,
             PartnershipRepository partnershipRepository,
@@ -67,7 +67,7 @@ public class PackItemContextFactory {
             JourneyGrouper journeyGrouper,
             UnitRepository unitRepository) {
         this.enabledPackCache = enabledPackCache;
-        this.contextFactCache = contextFactCache;
+        this.packContextCache = packContextCache;
         this.partnerLookup = partnerLookup;
         this.passports = passports.stream().toList();
         this.partnershipRepository = partnershipRepository;
@@ -87,7 +87,7 @@ public class PackItemContextFactory {
 
     /** The countries in a party's authorisations. */
     public Set<String> markets(String party, Instant at) {
-        return party.isEmpty() ? Set.of() : contextFactCache.markets(party, at.toEpochMilli());
+        return party.isEmpty() ? Set.of() : packContextCache.markets(party, at.toEpochMilli());
     }
 
     /** @param spans ascending and disjoint */
@@ -182,7 +182,7 @@ public class PackItemContextFactory {
 
     /** All attributes of a product's lot, by {@code pack.attribute}. */
     public Map<String, String> lotValues(String productId, String label) {
-        return contextFactCache
+        return packContextCache
                 .lot(productId, label)
                 .map(ProductionLot::attributes)
                 .orElse(Map.of());
@@ -221,7 +221,7 @@ public class PackItemContextFactory {
         BrandPacks brand = enabledPackCache.of();
         return brand.enabled().isEmpty() && query.own().isEmpty()
                 ? Optional.empty()
-                : contextFactCache
+                : packContextCache
                         .product(ref)
                         .map(product -> new OfBatch(query, ref, all, product, concerned(query, brand, product)))
                         .filter(batch -> !batch.enabled.isEmpty());
@@ -229,7 +229,7 @@ public class PackItemContextFactory {
 
     /** For rules a pack's passport also marks a product as one of its industry, so that empty product fields switch no stop off. */
     private List<EnabledPack> concerned(
-            PackContextPurpose query, BrandPacks brand, ContextFactCache.Described product) {
+            PackContextPurpose query, BrandPacks brand, PackContextCache.Described product) {
         return Stream.concat(brand.enabled().stream(), query.own().map(OwnRules::enabled).stream())
                 .filter(one -> one.pack().concerns(product.sheet().attributes())
                         || (query.purpose() == PackContextPurpose.Purpose.RULES
@@ -242,7 +242,7 @@ public class PackItemContextFactory {
 
         private final PackContextPurpose query;
         private final String ref;
-        private final ContextFactCache.Described described;
+        private final PackContextCache.Described described;
         private final List<EnabledPack> enabled;
         private final AttachedFileFacts.OfItems files;
         private final Map<String, Map<Integer, Map<String, String>>> ownPassports = new HashMap<>();
@@ -251,7 +251,7 @@ public class PackItemContextFactory {
                 PackContextPurpose query,
                 String ref,
                 ItemStateRun.Span all,
-                ContextFactCache.Described described,
+                PackContextCache.Described described,
                 List<EnabledPack> enabled) {
 
             this.query = query;
@@ -259,7 +259,7 @@ public class PackItemContextFactory {
             this.described = described;
             this.enabled = enabled;
             this.files = query.own()
-                    .map(own -> contextFactCache.files(own, ref, all))
+                    .map(own -> packContextCache.files(own, ref, all))
                     .orElse(AttachedFileFacts.NONE);
             for (EnabledPack one : enabled) {
                 passports.forEach(source -> ownPassports.put(
@@ -274,7 +274,7 @@ public class PackItemContextFactory {
                             ownPassports.values().stream()
                                     .flatMap(items -> items.keySet().stream())
                                     .flatMap(index -> Stream.of(index, index + 1)),
-                            contextFactCache.recalls().stream()
+                            packContextCache.recalls().stream()
                                     .map(RecallFlag::target)
                                     .filter(target -> target.scope().equals("items")
                                             && target.target().equals(ref))
@@ -325,8 +325,8 @@ public class PackItemContextFactory {
 
         private Optional<ProductionLot> storedLot(ItemState state) {
             return query.releaseLot().isEmpty()
-                    ? contextFactCache.lot(state.lot())
-                    : contextFactCache.lot(described.product().id(), query.releaseLot());
+                    ? packContextCache.lot(state.lot())
+                    : packContextCache.lot(described.product().id(), query.releaseLot());
         }
 
         private ItemContext context(EnabledPack pack, SharedJourney journey, PackHistoryBuilder steps) {
@@ -346,7 +346,7 @@ public class PackItemContextFactory {
                             pack,
                             product.gtin(),
                             query.purpose() == PackContextPurpose.Purpose.CONSUMER
-                                    ? contextFactCache.asReleased(described, journey.events())
+                                    ? packContextCache.asReleased(described, journey.events())
                                     : described.sheet()),
                     lot(pack, lot),
                     status(state.status()),
@@ -379,7 +379,7 @@ public class PackItemContextFactory {
             Optional<ItemOwnership> owner = ItemOwnership.of(journey.events());
             owner.ifPresent(known -> flags.add(ItemContext.Flag.OWNED));
             owner.filter(ItemOwnership::stolen).ifPresent(known -> flags.add(ItemContext.Flag.STOLEN));
-            if (contextFactCache.recalls().stream().anyMatch(recall -> concerns(recall, journey.run()))) {
+            if (packContextCache.recalls().stream().anyMatch(recall -> concerns(recall, journey.run()))) {
                 flags.add(ItemContext.Flag.RECALLED);
             }
             return flags;

@@ -131,7 +131,7 @@ final class MovementColumns {
                     case STEP -> List.of(field(STEP, ColumnHeader.STEP));
                     case RECEIVE, PARTNER_RETURN -> List.<ImportField>of();
                 });
-        fields.add(StatedGoodsValidator.GTIN);
+        fields.add(RowGtinAndLotValidator.GTIN);
         if (act != ImportableAct.RELEASE) {
             fields.add(LOT.brokenBy(cell -> false));
         }

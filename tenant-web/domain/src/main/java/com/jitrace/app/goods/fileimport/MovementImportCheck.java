@@ -138,7 +138,7 @@ final class MovementImportCheck {
 
     /** Products can have the same serial, and the row's GTIN then says which is meant. */
     private static Optional<String> withGtin(FieldRow row) {
-        return Gtin.read(row.text(StatedGoodsValidator.GTIN.id()))
+        return Gtin.read(row.text(RowGtinAndLotValidator.GTIN.id()))
                 .map(gtin -> "(01)" + gtin + "(21)" + row.text(MovementColumns.CODE));
     }
 
@@ -208,7 +208,7 @@ final class MovementImportCheck {
         }
         Optional<IssuedItem> item = code.map(located::get);
         item.filter(any -> byGtin.isEmpty())
-                .flatMap(one -> StatedGoodsValidator.otherGtin(row, one))
+                .flatMap(one -> RowGtinAndLotValidator.otherGtin(row, one))
                 .ifPresent(check::fault);
         return item.map(GoodsSelection.Found::of);
     }

@@ -171,7 +171,7 @@ public class MovementImporter implements Importer {
                 packStepService.packsForFiles(),
                 UploadedZip.of(
                         uploadedZipRepository, unitOfWork, check.options().text(UploadedZip.OPTION)));
-        StatedLotValidator stated = new StatedLotValidator(unitOfWork, lotRepository);
+        RowLotValidator stated = new RowLotValidator(unitOfWork, lotRepository);
         for (MovementStep step : read) {
             if (step.action() instanceof StepAction.Release release
                     && step.goods() instanceof GoodsSelection.Found found) {
@@ -180,7 +180,7 @@ public class MovementImporter implements Importer {
                                 .inLine(step.row())));
             }
         }
-        StatedGoodsValidator.checkLots(itemLotQueries, check, read);
+        RowGtinAndLotValidator.checkLots(itemLotQueries, check, read);
         ValidatedSteps steps = movementService.check(MovementStep.innermostFirst(
                 read.stream().filter(step -> !check.hasFault(step.row())).toList()));
         new ImportStepReporter(check, addresseeFinder.names(self)).add(steps);

@@ -4,8 +4,8 @@ import com.jitrace.app.goods.code.CodeRevealService;
 import com.jitrace.app.goods.code.LabelAddressFinder;
 import com.jitrace.app.goods.label.LabelDesign;
 import com.jitrace.app.goods.label.LabelItemData;
+import com.jitrace.app.goods.label.LabelPreviewService;
 import com.jitrace.app.goods.label.LabelPrintCheck;
-import com.jitrace.app.goods.label.LabelProofService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -23,7 +23,7 @@ public class FirstLabelPreviewService {
 
     private final UnitOfWork unitOfWork;
     private final FirstLabelProgressService firstLabelProgressService;
-    private final LabelProofService labelProofService;
+    private final LabelPreviewService labelPreviewService;
     private final CodeRevealService codeRevealService;
     private final LabelAddressFinder labelAddressFinder;
 
@@ -31,12 +31,12 @@ public class FirstLabelPreviewService {
     FirstLabelPreviewService(
             UnitOfWork unitOfWork,
             FirstLabelProgressService firstLabelProgressService,
-            LabelProofService labelProofService,
+            LabelPreviewService labelPreviewService,
             CodeRevealService codeRevealService,
             LabelAddressFinder labelAddressFinder) {
         this.unitOfWork = unitOfWork;
         this.firstLabelProgressService = firstLabelProgressService;
-        this.labelProofService = labelProofService;
+        this.labelPreviewService = labelPreviewService;
         this.codeRevealService = codeRevealService;
         this.labelAddressFinder = labelAddressFinder;
     }
@@ -44,7 +44,7 @@ public class FirstLabelPreviewService {
     public Optional<ShownLabel> show() {
         FirstLabelStatus now = firstLabelProgressService.read();
         if (!now.isReadyFor(FirstLabelStatus.Next.SCAN)
-                || !(labelProofService.ofBatch(LabelDesign.STANDARD, now.ref(), "")
+                || !(labelPreviewService.ofBatch(LabelDesign.STANDARD, now.ref(), "")
                         instanceof LabelPrintCheck.Printable proof)) {
             return Optional.empty();
         }

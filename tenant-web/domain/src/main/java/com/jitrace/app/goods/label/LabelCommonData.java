@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.label;
 
 import com.jitrace.app.goods.code.BaseUrl;
-import com.jitrace.app.goods.code.HiddenCodeLink;
+import com.jitrace.app.goods.code.HiddenCodeUrl;
 import com.jitrace.app.label.Gs1Data;
 import com.jitrace.app.label.LabelLogo;
 import java.util.List;
@@ -31,7 +31,7 @@ public record LabelCommonData(
     /** What the label's QR code holds. */
     String symbolLink(Symbology symbol, LabelItemData item) {
         return symbol == Symbology.QR_HIDDEN
-                ? HiddenCodeLink.of(base, item.code(), item.hiddenCode())
+                ? HiddenCodeUrl.of(base, item.code(), item.hiddenCode())
                 : link(symbol, item.code());
     }
 

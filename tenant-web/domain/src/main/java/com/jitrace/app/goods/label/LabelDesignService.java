@@ -23,14 +23,16 @@ public class LabelDesignService {
     public record NotSaved(List<FieldFault> faults) implements Saving {}
 
     private final UnitOfWork unitOfWork;
-    private final LabelProofService labelProofService;
+    private final LabelPreviewService labelPreviewService;
     private final LabelDesignRepository labelDesignRepository;
 
     @Inject
     LabelDesignService(
-            UnitOfWork unitOfWork, LabelProofService labelProofService, LabelDesignRepository labelDesignRepository) {
+            UnitOfWork unitOfWork,
+            LabelPreviewService labelPreviewService,
+            LabelDesignRepository labelDesignRepository) {
         this.unitOfWork = unitOfWork;
-        this.labelProofService = labelProofService;
+        this.labelPreviewService = labelPreviewService;
         this.labelDesignRepository = labelDesignRepository;
     }
 
@@ -64,7 +66,7 @@ public class LabelDesignService {
                 || others.stream().anyMatch(one -> one.design().name().equalsIgnoreCase(design.name()))) {
             faults.add(FieldFault.of("name", "labels.name-bad", LabelDesign.NAME_CHARACTERS_MAX));
         }
-        if (labelProofService.ofSample(design) instanceof LabelPrintCheck.Unprintable not) {
+        if (labelPreviewService.ofSample(design) instanceof LabelPrintCheck.Unprintable not) {
             faults.addAll(not.faults());
         }
         if (!faults.isEmpty()) {

@@ -17,18 +17,18 @@ public class MediaFileFinder {
     private final Databases databases;
     private final Clock clock;
     private final MediaFileQueries mediaFileQueries;
-    private final MediaSpaceRepository mediaSpaceRepository;
+    private final MediaStorageUsageRepository mediaStorageUsageRepository;
 
     @Inject
     MediaFileFinder(
             Databases databases,
             Clock clock,
             MediaFileQueries mediaFileQueries,
-            MediaSpaceRepository mediaSpaceRepository) {
+            MediaStorageUsageRepository mediaStorageUsageRepository) {
         this.databases = databases;
         this.clock = clock;
         this.mediaFileQueries = mediaFileQueries;
-        this.mediaSpaceRepository = mediaSpaceRepository;
+        this.mediaStorageUsageRepository = mediaStorageUsageRepository;
     }
 
     /** The documents and videos of an organisation, newest first. Attached pictures would push them out of the list. */
@@ -38,7 +38,7 @@ public class MediaFileFinder {
 
     /** Space that the files of an organisation take, in bytes. */
     public long bytes(OrganisationId organisation) {
-        return databases.inTransaction(organisation, mediaSpaceRepository::usedBytes);
+        return databases.inTransaction(organisation, mediaStorageUsageRepository::usedBytes);
     }
 
     public Optional<MediaFile> find(OrganisationId organisation, String hash) {

@@ -20,12 +20,12 @@ class MediaFileRepository {
     private static final int FORGOTTEN_AT_ONCE_MAX = 50;
 
     private final Session session;
-    private final MediaSpaceRepository mediaSpaceRepository;
+    private final MediaStorageUsageRepository mediaStorageUsageRepository;
 
     @Inject
-    MediaFileRepository(Session session, MediaSpaceRepository mediaSpaceRepository) {
+    MediaFileRepository(Session session, MediaStorageUsageRepository mediaStorageUsageRepository) {
         this.session = session;
-        this.mediaSpaceRepository = mediaSpaceRepository;
+        this.mediaStorageUsageRepository = mediaStorageUsageRepository;
     }
 
     /**
@@ -38,7 +38,7 @@ class MediaFileRepository {
 
     /** Stores the file; false when there is not enough space. The same file twice is stored once. Waits for other transactions that add files. */
     boolean put(Item item, InputStream content, long now) {
-        MediaStorageUsage space = mediaSpaceRepository.lock();
+        MediaStorageUsage space = mediaStorageUsageRepository.lock();
         MediaFile known = session.find(MediaFile.class, item.hash());
         if (known != null) {
             known.takenAgain(now);

@@ -37,7 +37,7 @@ public class PictureService {
     private final Databases databases;
     private final CurrentUser user;
     private final Clock clock;
-    private final MediaSpaceRepository mediaSpaceRepository;
+    private final MediaStorageUsageRepository mediaStorageUsageRepository;
     private final PictureRepository pictureRepository;
 
     @Inject
@@ -45,12 +45,12 @@ public class PictureService {
             Databases databases,
             CurrentUser user,
             Clock clock,
-            MediaSpaceRepository mediaSpaceRepository,
+            MediaStorageUsageRepository mediaStorageUsageRepository,
             PictureRepository pictureRepository) {
         this.databases = databases;
         this.user = user;
         this.clock = clock;
-        this.mediaSpaceRepository = mediaSpaceRepository;
+        this.mediaStorageUsageRepository = mediaStorageUsageRepository;
         this.pictureRepository = pictureRepository;
     }
 
@@ -66,13 +66,13 @@ public class PictureService {
         PictureThumbnail small =
                 new PictureThumbnail(hash, ReencodedPicture.small(redrawn.get().jpeg()));
         return databases.inTransaction(who.organisation(), () -> {
-            MediaStorageUsage space = mediaSpaceRepository.lock();
+            MediaStorageUsage space = mediaStorageUsageRepository.lock();
             if (pictureRepository.find(hash).isEmpty()) {
                 if (!space.addPicture(redrawn.get().jpeg().length)) {
                     return new NoSpace();
                 }
                 pictureRepository.insert(new Picture(hash, redrawn.get(), who.accountId(), clock.millis()));
-                mediaSpaceRepository.flush();
+                mediaStorageUsageRepository.flush();
                 pictureRepository.insert(small);
             }
             return new Taken(hash);

@@ -33,7 +33,7 @@ class ActionValidator {
     private final Databases databases;
     private final PartnerLookup partnerLookup;
     private final LotRepository lotRepository;
-    private final LaterReturnValidator laterReturnValidator;
+    private final SaleBeforeReturnValidator saleBeforeReturnValidator;
     private final ShipmentPreparer shipmentPreparer;
     private final OrganisationDirectory organisationDirectory;
 
@@ -42,7 +42,7 @@ class ActionValidator {
             Databases databases,
             PartnerLookup partnerLookup,
             LotRepository lotRepository,
-            LaterReturnValidator laterReturnValidator,
+            SaleBeforeReturnValidator saleBeforeReturnValidator,
             ShipmentPreparer shipmentPreparer,
             OrganisationDirectory organisationDirectory) {
         this.organisationDirectory = organisationDirectory;
@@ -50,7 +50,7 @@ class ActionValidator {
         this.databases = databases;
         this.partnerLookup = partnerLookup;
         this.lotRepository = lotRepository;
-        this.laterReturnValidator = laterReturnValidator;
+        this.saleBeforeReturnValidator = saleBeforeReturnValidator;
     }
 
     void check(MovementDraft draft, IndependentStepGroup round) {
@@ -68,7 +68,7 @@ class ActionValidator {
             refusals.forEach(one::refuse);
         }
         shipmentPreparer.check(round);
-        laterReturnValidator.refuseOlderSales(draft.self, round);
+        saleBeforeReturnValidator.refuseOlderSales(draft.self, round);
     }
 
     private Optional<MovementRefusal> ofRelease(MovementDraft draft, PlannedStep one, StepAction.Release release) {

@@ -55,20 +55,20 @@ class CertifiedRecordFinder {
     }
 
     /** One for each movement of the record that can be corrected. */
-    List<CorrectionReversal> reversals(OrganisationId self, Outbox.Certified certified) {
+    List<CorrectionImpact> reversals(OrganisationId self, Outbox.Certified certified) {
         return databases.inTransaction(self, () -> {
-            List<CorrectionReversal> all = new ArrayList<>();
+            List<CorrectionImpact> all = new ArrayList<>();
             for (int index = 0; index < certified.statements().size(); index++) {
                 if (certified.statements().get(index) instanceof com.jitrace.chain.entry.MovementStatement step
                         && !(step instanceof CorrectStatement
                                 || step instanceof ObserveStatement
                                 || step instanceof AssignLotStatement)) {
-                    all.add(CorrectionReversal.of(
+                    all.add(CorrectionImpact.of(
                             unitRepository, readModelQueries, certified.entry(index), step.goods()));
                 }
             }
             // a gate receives and sends back in one record, and half of that must not be taken back
-            ItemSet movedOn = all.stream().map(CorrectionReversal::movedOn).reduce(ItemSet.NONE, ItemSet::or);
+            ItemSet movedOn = all.stream().map(CorrectionImpact::movedOn).reduce(ItemSet.NONE, ItemSet::or);
             return all.stream().map(one -> one.without(movedOn)).toList();
         });
     }

@@ -69,7 +69,7 @@ class CorrectionPlanner {
             return MovementPlan.refused("", "capture.unknown-submission");
         }
         Outbox.Certified certified = found.get();
-        List<CorrectionReversal> reversals = certifiedRecordFinder.reversals(self, certified);
+        List<CorrectionImpact> reversals = certifiedRecordFinder.reversals(self, certified);
         List<EventGoods> goods =
                 reversals.stream().flatMap(one -> one.goods().stream()).toList();
         List<SelectionBrandShare> shares = certifiedRecordFinder.shares(self, certified, goods);
@@ -122,16 +122,14 @@ class CorrectionPlanner {
 
     private MovementPlan plan(
             SignedInUser who,
-            List<CorrectionReversal> reversals,
+            List<CorrectionImpact> reversals,
             List<SelectionBrandShare> shares,
             Optional<PlaceInput> where) {
         EventGoods first = shares.getFirst().goods();
         List<MovementRefusal> refusals = rules.firstRefusals(
                 who.organisation(), Movement.of(Movement.Procedure.CORRECTION, AuthorisedAct.CORRECT, where, shares));
         SelectionBrandShare all = SelectionBrandShare.together(first, shares)
-                .of(
-                        first,
-                        reversals.stream().mapToInt(CorrectionReversal::items).sum());
+                .of(first, reversals.stream().mapToInt(CorrectionImpact::items).sum());
         return MovementPlan.unless(refusals, () -> {
             RecordingResult recorded = eventRecorder.write(
                     who,
@@ -142,19 +140,15 @@ class CorrectionPlanner {
         });
     }
 
-    private static List<Statement> statements(List<CorrectionReversal> reversals, EventDetails details) {
+    private static List<Statement> statements(List<CorrectionImpact> reversals, EventDetails details) {
         return reversals.stream()
                 .<Statement>flatMap(
                         one -> one.goods().map(goods -> new CorrectStatement(goods, one.entry(), details)).stream())
                 .toList();
     }
 
-    private static List<ItemRangeOrUnit> movedOn(List<CorrectionReversal> reversals) {
-        return reversals.stream()
-                .map(CorrectionReversal::movedOn)
-                .reduce(ItemSet.NONE, ItemSet::or)
-                .stretches()
-                .stream()
+    private static List<ItemRangeOrUnit> movedOn(List<CorrectionImpact> reversals) {
+        return reversals.stream().map(CorrectionImpact::movedOn).reduce(ItemSet.NONE, ItemSet::or).stretches().stream()
                 .map(some -> ItemRangeOrUnit.items(
                         some.ref(), some.span().first(), some.span().last()))
                 .toList();

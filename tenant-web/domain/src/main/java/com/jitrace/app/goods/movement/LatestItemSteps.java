@@ -30,8 +30,8 @@ record LatestItemSteps(List<ItemValueMap.Part<Optional<ItemEvent>>> parts) {
     }
 
     /** Empty if a step moved a unit of which these items are only a part. Each item must have a step. */
-    Optional<List<CorrectionReversal>> reversals(UnitRepository unitRepository) {
-        List<CorrectionReversal> all = new ArrayList<>();
+    Optional<List<CorrectionImpact>> reversals(UnitRepository unitRepository) {
+        List<CorrectionImpact> all = new ArrayList<>();
         for (List<ItemValueMap.Part<Optional<ItemEvent>>> ofEntry : IndependentStepGroup.grouped(
                         parts, part -> part.value().orElseThrow().entry())
                 .values()) {
@@ -40,13 +40,13 @@ record LatestItemSteps(List<ItemValueMap.Part<Optional<ItemEvent>>> parts) {
             EntryName entry = EntryName.parse(step.entry());
             if (step.viaUnit().isEmpty()) {
                 ItemListJoiner.portions(items)
-                        .forEach(some -> all.add(new CorrectionReversal(
+                        .forEach(some -> all.add(new CorrectionImpact(
                                 entry, Optional.of(new EventGoods.Loose(some)), ItemSet.ofItems(some), ItemSet.NONE)));
             } else if (unitRepository.contents(step.viaUnit()).stream()
                             .mapToInt(row -> row.run().count())
                             .sum()
                     == ItemListJoiner.count(items)) {
-                all.add(new CorrectionReversal(
+                all.add(new CorrectionImpact(
                         entry, Optional.of(EventGoods.unit(step.viaUnit())), ItemSet.ofItems(items), ItemSet.NONE));
             } else {
                 return Optional.empty();

@@ -5,7 +5,7 @@ import com.jitrace.app.goods.movement.command.ReturnGoodsCommand;
 import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.recording.LastPlaceService;
+import com.jitrace.app.goods.recording.LastUserPlaceService;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Allowed;
@@ -31,7 +31,7 @@ public class ShopSaleService {
     private final SiteQueries siteQueries;
     private final MovementPlanner planner;
     private final RefusedAttemptPublisher refusedAttemptPublisher;
-    private final LastPlaceService lastPlaceService;
+    private final LastUserPlaceService lastUserPlaceService;
     private final SaleBatcher saleBatcher;
 
     @Inject
@@ -40,10 +40,10 @@ public class ShopSaleService {
             SiteQueries siteQueries,
             MovementPlanner planner,
             RefusedAttemptPublisher refusedAttemptPublisher,
-            LastPlaceService lastPlaceService,
+            LastUserPlaceService lastUserPlaceService,
             SaleBatcher saleBatcher) {
         this.saleBatcher = saleBatcher;
-        this.lastPlaceService = lastPlaceService;
+        this.lastUserPlaceService = lastUserPlaceService;
         this.unitOfWork = unitOfWork;
         this.siteQueries = siteQueries;
         this.planner = planner;
@@ -79,7 +79,7 @@ public class ShopSaleService {
     }
 
     private RecordingResult atShop(Function<PlaceInput, RecordingResult> record) {
-        return shop().map(lastPlaceService::place)
+        return shop().map(lastUserPlaceService::place)
                 .map(record)
                 .orElseGet(() -> new RecordingResult.NotRecorded(List.of(new MovementRefusal("", "till.no-shop"))));
     }

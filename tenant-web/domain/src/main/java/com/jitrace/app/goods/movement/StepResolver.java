@@ -2,9 +2,9 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.custody.CustodyCheck;
 import com.jitrace.app.goods.custody.WholeUnitFinder;
-import com.jitrace.app.goods.expected.ExpectedGoodsReader;
 import com.jitrace.app.goods.expected.ItemValueMap;
 import com.jitrace.app.goods.expected.PendingGoodsState;
+import com.jitrace.app.goods.expected.PendingGoodsStateReader;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.movement.step.EventTime;
@@ -47,7 +47,7 @@ class StepResolver {
 
     private final Databases databases;
     private final SelectionResolver resolver;
-    private final ExpectedGoodsReader reader;
+    private final PendingGoodsStateReader pendingGoodsStateReader;
     private final UnitLabelRepository unitLabelRepository;
     private final Clock clock;
     private final IdGenerator idGenerator;
@@ -57,7 +57,7 @@ class StepResolver {
     StepResolver(
             Databases databases,
             SelectionResolver resolver,
-            ExpectedGoodsReader reader,
+            PendingGoodsStateReader pendingGoodsStateReader,
             UnitLabelRepository unitLabelRepository,
             Clock clock,
             IdGenerator idGenerator,
@@ -65,7 +65,7 @@ class StepResolver {
         this.shipmentPreparer = shipmentPreparer;
         this.databases = databases;
         this.resolver = resolver;
-        this.reader = reader;
+        this.pendingGoodsStateReader = pendingGoodsStateReader;
         this.unitLabelRepository = unitLabelRepository;
         this.clock = clock;
         this.idGenerator = idGenerator;
@@ -91,7 +91,8 @@ class StepResolver {
                 .anyMatch(one -> !one.namedItems.isEmpty() && (one.keepsUnits() || one.reportsOpenedUnits()));
         return databases.readOnly(self, () -> {
             Map<String, String> units = unitLabelRepository.units(names);
-            PendingGoodsState goods = reader.read(new ExpectedGoodsReader.Wanted(items, units.values(), neighbours));
+            PendingGoodsState goods =
+                    pendingGoodsStateReader.read(new PendingGoodsStateReader.Wanted(items, units.values(), neighbours));
             return new MovementDraft(
                     self,
                     planned,

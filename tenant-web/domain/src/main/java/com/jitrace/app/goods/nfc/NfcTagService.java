@@ -52,7 +52,7 @@ public class NfcTagService implements ApprovalHandler {
     private final CodeLookup codeLookup;
     private final ApprovalService approvalService;
     private final JobService jobService;
-    private final TagRangeRepository tagRangeRepository;
+    private final NfcTagRangeRepository nfcTagRangeRepository;
 
     @Inject
     NfcTagService(
@@ -60,12 +60,12 @@ public class NfcTagService implements ApprovalHandler {
             CodeLookup codeLookup,
             ApprovalService approvalService,
             JobService jobService,
-            TagRangeRepository tagRangeRepository) {
+            NfcTagRangeRepository nfcTagRangeRepository) {
         this.unitOfWork = unitOfWork;
         this.codeLookup = codeLookup;
         this.approvalService = approvalService;
         this.jobService = jobService;
-        this.tagRangeRepository = tagRangeRepository;
+        this.nfcTagRangeRepository = nfcTagRangeRepository;
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
@@ -96,8 +96,8 @@ public class NfcTagService implements ApprovalHandler {
     public ListRows<TagRange> page(ListQuery query) {
 
         return unitOfWork
-                .inTransaction(() -> tagRangeRepository.pageIds(query))
-                .load(ids -> unitOfWork.inTransaction(() -> tagRangeRepository.findAll(ids)));
+                .inTransaction(() -> nfcTagRangeRepository.pageIds(query))
+                .load(ids -> unitOfWork.inTransaction(() -> nfcTagRangeRepository.findAll(ids)));
     }
 
     /**
@@ -108,8 +108,8 @@ public class NfcTagService implements ApprovalHandler {
     public boolean withdraw(String id) {
         RequestOrigin.requireRecentFactor();
         return unitOfWork.inTransaction(() -> {
-            Optional<GoodsSelection.Range> items = tagRangeRepository.itemsOf(id);
-            items.ifPresent(range -> tagRangeRepository.withdrawWithin(range, unitOfWork.now()));
+            Optional<GoodsSelection.Range> items = nfcTagRangeRepository.itemsOf(id);
+            items.ifPresent(range -> nfcTagRangeRepository.withdrawWithin(range, unitOfWork.now()));
             return items.isPresent();
         });
     }

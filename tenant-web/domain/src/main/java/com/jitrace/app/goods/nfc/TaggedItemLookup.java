@@ -16,14 +16,14 @@ import java.util.Optional;
 /** Knows which items carry a tag, and their keys. */
 @ApplicationScoped
 public class TaggedItemLookup {
-    private static final QueryCache.Query<List<TagRangeRepository.FileRange>> RANGES =
+    private static final QueryCache.Query<List<NfcTagRangeRepository.FileRange>> RANGES =
             new QueryCache.Query<>("tag_range");
 
     private final Databases databases;
     private final CodeLookup codeLookup;
     private final QueryCache cache;
     private final CodeRevealService codeRevealService;
-    private final TagRangeRepository tagRangeRepository;
+    private final NfcTagRangeRepository nfcTagRangeRepository;
 
     @Inject
     TaggedItemLookup(
@@ -31,12 +31,12 @@ public class TaggedItemLookup {
             CodeLookup codeLookup,
             QueryCache cache,
             CodeRevealService codeRevealService,
-            TagRangeRepository tagRangeRepository) {
+            NfcTagRangeRepository nfcTagRangeRepository) {
         this.codeRevealService = codeRevealService;
         this.databases = databases;
         this.codeLookup = codeLookup;
         this.cache = cache;
-        this.tagRangeRepository = tagRangeRepository;
+        this.nfcTagRangeRepository = nfcTagRangeRepository;
     }
 
     /** All files have the same keys for an item, so the last change to any of them decides. */
@@ -45,11 +45,11 @@ public class TaggedItemLookup {
         return databases
                 .readOnly(
                         item.brand(),
-                        () -> cache.get(RANGES, List.of(item.ref()), () -> tagRangeRepository.rangesOf(item)))
+                        () -> cache.get(RANGES, List.of(item.ref()), () -> nfcTagRangeRepository.rangesOf(item)))
                 .stream()
                 .filter(range -> range.firstIndex() <= item.index() && item.index() <= range.lastIndex())
-                .max(Comparator.comparingLong(TagRangeRepository.FileRange::changedAt)
-                        .thenComparing(TagRangeRepository.FileRange::withdrawn))
+                .max(Comparator.comparingLong(NfcTagRangeRepository.FileRange::changedAt)
+                        .thenComparing(NfcTagRangeRepository.FileRange::withdrawn))
                 .filter(last -> !last.withdrawn())
                 .isPresent();
     }

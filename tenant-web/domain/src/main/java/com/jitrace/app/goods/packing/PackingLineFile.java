@@ -3,7 +3,7 @@ package com.jitrace.app.goods.packing;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.fileimport.ReleaseColumns;
-import com.jitrace.app.goods.fileimport.StatedGoodsValidator;
+import com.jitrace.app.goods.fileimport.RowGtinAndLotValidator;
 import com.jitrace.app.goods.lot.LotDateColumns;
 import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.unit.Sscc;
@@ -47,7 +47,7 @@ final class PackingLineFile {
                             ImportField.of(PALLET, ColumnHeader.PALLET),
                             ImportField.of(ReleaseColumns.LOT, ColumnHeader.LOT),
                             ImportField.of(STATUS, ColumnHeader.STATUS, ColumnHeader.REJECTED),
-                            StatedGoodsValidator.GTIN),
+                            RowGtinAndLotValidator.GTIN),
                     LotDateColumns.FIELDS.stream())
             .toList();
 

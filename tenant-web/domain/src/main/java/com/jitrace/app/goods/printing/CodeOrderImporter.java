@@ -3,8 +3,8 @@ package com.jitrace.app.goods.printing;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.code.CodeOrderService;
+import com.jitrace.app.goods.label.LabelPreviewService;
 import com.jitrace.app.goods.label.LabelPrintCheck;
-import com.jitrace.app.goods.label.LabelProofService;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -56,7 +56,7 @@ public class CodeOrderImporter implements Importer {
 
     private final CurrentUser user;
     private final ProductCatalogue productCatalogue;
-    private final LabelProofService labelProofService;
+    private final LabelPreviewService labelPreviewService;
     private final CodeOrderService codeOrderService;
     private final MultiProductCodeOrderService multiProductCodeOrderService;
 
@@ -64,12 +64,12 @@ public class CodeOrderImporter implements Importer {
     CodeOrderImporter(
             CurrentUser user,
             ProductCatalogue productCatalogue,
-            LabelProofService labelProofService,
+            LabelPreviewService labelPreviewService,
             CodeOrderService codeOrderService,
             MultiProductCodeOrderService multiProductCodeOrderService) {
         this.user = user;
         this.productCatalogue = productCatalogue;
-        this.labelProofService = labelProofService;
+        this.labelPreviewService = labelPreviewService;
         this.codeOrderService = codeOrderService;
         this.multiProductCodeOrderService = multiProductCodeOrderService;
     }
@@ -155,7 +155,7 @@ public class CodeOrderImporter implements Importer {
         return product(row, check)
                 .map(product -> {
                     String preview = labels.map(choice ->
-                                    preview(labelProofService.ofProduct(choice.design(), product, lot), row, check))
+                                    preview(labelPreviewService.ofProduct(choice.design(), product, lot), row, check))
                             .orElse("");
                     check.row(
                             row.line(),

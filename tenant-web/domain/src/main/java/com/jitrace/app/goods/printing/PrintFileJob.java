@@ -6,8 +6,8 @@ import com.jitrace.app.goods.code.CodeRevealService.CodePurpose;
 import com.jitrace.app.goods.code.CodeRevealService.RevealedCodes;
 import com.jitrace.app.goods.label.LabelArchive;
 import com.jitrace.app.goods.label.LabelItemData;
+import com.jitrace.app.goods.label.LabelPreviewService;
 import com.jitrace.app.goods.label.LabelPrintCheck;
-import com.jitrace.app.goods.label.LabelProofService;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
 import com.jitrace.app.organisation.job.JobRun;
@@ -27,7 +27,7 @@ class PrintFileJob implements JobHandler {
     private static final Duration KEPT = Duration.ofDays(7);
 
     private final PrintOrderAccess printOrderAccess;
-    private final LabelProofService labelProofService;
+    private final LabelPreviewService labelPreviewService;
     private final CodeRevealService codeRevealService;
     private final PrintOrderRepository printOrderRepository;
     private final PrintOrderQueries printOrderQueries;
@@ -35,12 +35,12 @@ class PrintFileJob implements JobHandler {
     @Inject
     PrintFileJob(
             PrintOrderAccess printOrderAccess,
-            LabelProofService labelProofService,
+            LabelPreviewService labelPreviewService,
             CodeRevealService codeRevealService,
             PrintOrderRepository printOrderRepository,
             PrintOrderQueries printOrderQueries) {
         this.printOrderAccess = printOrderAccess;
-        this.labelProofService = labelProofService;
+        this.labelPreviewService = labelPreviewService;
         this.codeRevealService = codeRevealService;
         this.printOrderRepository = printOrderRepository;
         this.printOrderQueries = printOrderQueries;
@@ -56,7 +56,7 @@ class PrintFileJob implements JobHandler {
         PrintOrder order = printOrderAccess.at(
                 run.organisation(),
                 () -> printOrderQueries.get(run.organisation(), run.parameters().text("order")));
-        return switch (labelProofService.ofBatch(order.design(), order.ref(), order.lot())) {
+        return switch (labelPreviewService.ofBatch(order.design(), order.ref(), order.lot())) {
             case LabelPrintCheck.Printable proof -> write(run, order, proof);
             case LabelPrintCheck.Unprintable not -> {
                 LocalisableMessage why = not.faults().getFirst().why();

@@ -4,8 +4,8 @@ import com.jitrace.app.goods.label.LabelArchive;
 import com.jitrace.app.goods.label.LabelDesign;
 import com.jitrace.app.goods.label.LabelDesignService;
 import com.jitrace.app.goods.label.LabelFormat;
+import com.jitrace.app.goods.label.LabelPreviewService;
 import com.jitrace.app.goods.label.LabelPrintCheck;
-import com.jitrace.app.goods.label.LabelProofService;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -33,7 +33,7 @@ public class PrintOrderService {
 
     private final UnitOfWork unitOfWork;
     private final LabelDesignService labelDesignService;
-    private final LabelProofService labelProofService;
+    private final LabelPreviewService labelPreviewService;
     private final CodeStateSorter codeStateSorter;
     private final ApprovalService approvalService;
     private final BatchQueries batchQueries;
@@ -44,7 +44,7 @@ public class PrintOrderService {
     PrintOrderService(
             UnitOfWork unitOfWork,
             LabelDesignService labelDesignService,
-            LabelProofService labelProofService,
+            LabelPreviewService labelPreviewService,
             CodeStateSorter codeStateSorter,
             ApprovalService approvalService,
             BatchQueries batchQueries,
@@ -52,7 +52,7 @@ public class PrintOrderService {
             PrintOrderQueries printOrderQueries) {
         this.unitOfWork = unitOfWork;
         this.labelDesignService = labelDesignService;
-        this.labelProofService = labelProofService;
+        this.labelPreviewService = labelPreviewService;
         this.codeStateSorter = codeStateSorter;
         this.approvalService = approvalService;
         this.batchQueries = batchQueries;
@@ -88,7 +88,7 @@ public class PrintOrderService {
         if (request.note().length() > PrintRequest.NOTE_CHARACTERS_MAX) {
             return PrintResult.refused("note", "print.note-long", PrintRequest.NOTE_CHARACTERS_MAX);
         }
-        return switch (labelProofService.ofBatch(design.get(), request.ref(), request.lot())) {
+        return switch (labelPreviewService.ofBatch(design.get(), request.ref(), request.lot())) {
             case LabelPrintCheck.Unprintable not -> new PrintResult.Refused<>(not.faults());
             case LabelPrintCheck.Printable proof ->
                 unitOfWork.inTransaction(() -> store(request, design.get(), proof, printer.get()));

@@ -55,7 +55,7 @@ public class PrintOrderViewService {
         return printOrderAccess.find(id);
     }
 
-    /** How many archives {@link PrintHandoverService#downloadAll} would give. */
+    /** How many archives {@link PrintFileDownloadService#downloadAll} would give. */
     public int readyWith(String id) {
         return printOrderAccess.readyWith(id).size();
     }

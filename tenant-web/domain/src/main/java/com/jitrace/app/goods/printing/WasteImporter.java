@@ -56,12 +56,12 @@ public class WasteImporter implements Importer {
             ImportField.of(STATUS, ColumnHeader.STATUS, ColumnHeader.REJECTED));
 
     private final PrintOrderAccess printOrderAccess;
-    private final PrintReportService printReportService;
+    private final PrintRunReportService printRunReportService;
 
     @Inject
-    WasteImporter(PrintOrderAccess printOrderAccess, PrintReportService printReportService) {
+    WasteImporter(PrintOrderAccess printOrderAccess, PrintRunReportService printRunReportService) {
         this.printOrderAccess = printOrderAccess;
-        this.printReportService = printReportService;
+        this.printRunReportService = printRunReportService;
     }
 
     /** @param printed the number of good labels */
@@ -99,9 +99,10 @@ public class WasteImporter implements Importer {
     public Writer check(ImportFileCheck check) throws UnreadableTableException {
         PrintOrder order = printOrderAccess
                 .find(check.options().text(ORDER))
-                .filter(printReportService::takesReport)
+                .filter(printRunReportService::takesReport)
                 .orElseThrow(() -> new UnreadableTableException("print.no-report"));
-        Function<Code, OptionalInt> codes = printOrderAccess.at(order.brand(), () -> printReportService.codesOf(order));
+        Function<Code, OptionalInt> codes =
+                printOrderAccess.at(order.brand(), () -> printRunReportService.codesOf(order));
         int printed = NumberParser.count(check.options().text(PRINTED)).orElse(0);
         List<String> ranges = ranges(wasted(check, order, codes));
         if (ranges.size() > WastedLabelList.ENTRIES_MAX) {
@@ -111,7 +112,7 @@ public class WasteImporter implements Importer {
             WastedLabelList.read(ranges, order, codes).faults(order, printed).forEach(check::fault);
         }
         // the order is in its brand's database, so the report cannot share a transaction with a printer's file
-        return run -> switch (printReportService.report(order.id(), printed, ranges)) {
+        return run -> switch (printRunReportService.report(order.id(), printed, ranges)) {
             case PrintResult.Done<PrintOrder> done ->
                 new SaveResult.Stored(List.of(order.id()), done.value().wasted().count(), 0, List.of());
             case PrintResult.Refused<PrintOrder> refused -> new SaveResult.NotStored(refused.faults());

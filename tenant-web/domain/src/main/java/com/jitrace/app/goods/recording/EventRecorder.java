@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.recording;
 
 import com.jitrace.app.goods.custody.WholeUnitFinder;
-import com.jitrace.app.goods.expected.ExpectedGoodsReader;
 import com.jitrace.app.goods.expected.PendingGoodsState;
+import com.jitrace.app.goods.expected.PendingGoodsStateReader;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
@@ -57,7 +57,7 @@ public class EventRecorder {
     }
 
     private final Outbox outbox;
-    private final ExpectedGoodsReader reader;
+    private final PendingGoodsStateReader pendingGoodsStateReader;
     private final GateOnlyProducts gated;
     private final Clock clock;
     private final EventDetailsFactory eventDetailsFactory;
@@ -66,13 +66,13 @@ public class EventRecorder {
     @Inject
     EventRecorder(
             Outbox outbox,
-            ExpectedGoodsReader reader,
+            PendingGoodsStateReader pendingGoodsStateReader,
             GateOnlyProducts gated,
             Clock clock,
             EventDetailsFactory eventDetailsFactory,
             CommitmentOpeningRepository commitmentOpeningRepository) {
         this.outbox = outbox;
-        this.reader = reader;
+        this.pendingGoodsStateReader = pendingGoodsStateReader;
         this.gated = gated;
         this.clock = clock;
         this.eventDetailsFactory = eventDetailsFactory;
@@ -95,7 +95,7 @@ public class EventRecorder {
         }
         Entries entries = begin(event.act().written());
         if (event.act() == AuthorisedAct.SHIP || event.act() == AuthorisedAct.RECEIVE) {
-            PendingGoodsState goods = reader.read(new ExpectedGoodsReader.Wanted(
+            PendingGoodsState goods = pendingGoodsStateReader.read(new PendingGoodsStateReader.Wanted(
                     SelectionBrandShare.itemsOf(shares), SelectionBrandShare.unitsOf(shares), true));
             new WholeUnitFinder(goods, event.act(), shares)
                     .divide(shares)

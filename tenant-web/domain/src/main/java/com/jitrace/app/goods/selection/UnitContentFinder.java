@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.selection;
 
-import com.jitrace.app.goods.expected.ExpectedGoodsReader;
 import com.jitrace.app.goods.expected.PendingGoodsState;
+import com.jitrace.app.goods.expected.PendingGoodsStateReader;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -27,7 +27,7 @@ class UnitContentFinder {
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final UnitLabelRepository unitLabelRepository;
-    private final ExpectedGoodsReader reader;
+    private final PendingGoodsStateReader pendingGoodsStateReader;
     private final Projector projector;
 
     @Inject
@@ -35,12 +35,12 @@ class UnitContentFinder {
             Databases databases,
             OrganisationDirectory organisationDirectory,
             UnitLabelRepository unitLabelRepository,
-            ExpectedGoodsReader reader,
+            PendingGoodsStateReader pendingGoodsStateReader,
             Projector projector) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.unitLabelRepository = unitLabelRepository;
-        this.reader = reader;
+        this.pendingGoodsStateReader = pendingGoodsStateReader;
         this.projector = projector;
     }
 
@@ -83,6 +83,7 @@ class UnitContentFinder {
     }
 
     private PendingGoodsState read(OrganisationId self, Collection<String> units) {
-        return databases.readOnly(self, () -> reader.read(new ExpectedGoodsReader.Wanted(List.of(), units, false)));
+        return databases.readOnly(
+                self, () -> pendingGoodsStateReader.read(new PendingGoodsStateReader.Wanted(List.of(), units, false)));
     }
 }

@@ -37,7 +37,7 @@ public class TransportQueries {
 
     private final UnitOfWork unitOfWork;
     private final VisibleTransportQueries visibleTransportQueries;
-    private final TransportLegRepository transportLegRepository;
+    private final WaypointAnchorRepository waypointAnchorRepository;
     private final TransportItemRepository transportItemRepository;
     private final WaypointRepository waypointRepository;
 
@@ -45,12 +45,12 @@ public class TransportQueries {
     TransportQueries(
             UnitOfWork unitOfWork,
             VisibleTransportQueries visibleTransportQueries,
-            TransportLegRepository transportLegRepository,
+            WaypointAnchorRepository waypointAnchorRepository,
             TransportItemRepository transportItemRepository,
             WaypointRepository waypointRepository) {
         this.unitOfWork = unitOfWork;
         this.visibleTransportQueries = visibleTransportQueries;
-        this.transportLegRepository = transportLegRepository;
+        this.waypointAnchorRepository = waypointAnchorRepository;
         this.transportItemRepository = transportItemRepository;
         this.waypointRepository = waypointRepository;
     }
@@ -89,7 +89,7 @@ public class TransportQueries {
                                         ? ItemSet.NONE
                                         : TransportItems.pieces(transportItemRepository.items(id)),
                                 waypointRepository.thinned(found.transport(), DRAWN_POINTS_MAX),
-                                transportLegRepository.certifiedPoints(id))));
+                                waypointAnchorRepository.certifiedPoints(id))));
     }
 
     /** Its waypoints in the order of arrival, each with whether it is certified. */
@@ -97,7 +97,7 @@ public class TransportQueries {
         return visibleTransportQueries
                 .find(id)
                 .map(found -> unitOfWork.readDatabaseOf(found.brand(), () -> {
-                    int certified = transportLegRepository.certifiedPoints(id);
+                    int certified = waypointAnchorRepository.certifiedPoints(id);
                     return waypointRepository.inOrderOfArrival(id, offset, WAYPOINT_ROWS_MAX).stream()
                             .map(point -> Map.entry(point, point.number() <= certified))
                             .toList();

@@ -29,7 +29,7 @@ class WaypointAnchorTask implements ScheduledTask {
     private final ChainRulesVersion rules;
     private final Outbox outbox;
     private final ChainGateway chain;
-    private final TransportLegRepository transportLegRepository;
+    private final WaypointAnchorRepository waypointAnchorRepository;
     private final TransportRepository transportRepository;
     private final OutboxRepository outboxRepository;
 
@@ -40,7 +40,7 @@ class WaypointAnchorTask implements ScheduledTask {
             ChainRulesVersion rules,
             Outbox outbox,
             ChainGateway chain,
-            TransportLegRepository transportLegRepository,
+            WaypointAnchorRepository waypointAnchorRepository,
             TransportRepository transportRepository,
             OutboxRepository outboxRepository) {
         this.unitOfWork = unitOfWork;
@@ -48,7 +48,7 @@ class WaypointAnchorTask implements ScheduledTask {
         this.rules = rules;
         this.outbox = outbox;
         this.chain = chain;
-        this.transportLegRepository = transportLegRepository;
+        this.waypointAnchorRepository = waypointAnchorRepository;
         this.transportRepository = transportRepository;
         this.outboxRepository = outboxRepository;
     }
@@ -71,13 +71,14 @@ class WaypointAnchorTask implements ScheduledTask {
         for (int from = 0; from < due.size(); from += LEGS_PER_NOTE_MAX) {
             List<String> some = due.subList(from, Math.min(due.size(), from + LEGS_PER_NOTE_MAX));
             unitOfWork.inDatabaseOf(brand, () -> {
-                transportLegRepository.seal(transportRepository.lockUnsealed(some), unitOfWork::newId, now);
+                waypointAnchorRepository.seal(transportRepository.lockUnsealed(some), unitOfWork::newId, now);
                 return true;
             });
         }
         String party = organisationDirectory.brandParty(brand);
         unitOfWork.inDatabaseOf(brand, () -> {
-            for (TransportLegRepository.OpenNote note : transportLegRepository.lockDueNotes(now, NOTES_PER_RUN_MAX)) {
+            for (WaypointAnchorRepository.OpenNote note :
+                    waypointAnchorRepository.lockDueNotes(now, NOTES_PER_RUN_MAX)) {
                 advance(brand, party, note);
             }
             return true;
@@ -85,16 +86,16 @@ class WaypointAnchorTask implements ScheduledTask {
     }
 
     /** Changes nothing while the chain has not decided. */
-    private void advance(OrganisationId brand, String party, TransportLegRepository.OpenNote note) {
+    private void advance(OrganisationId brand, String party, WaypointAnchorRepository.OpenNote note) {
         if (note.outboxId() == 0) {
-            transportLegRepository.markSent(note, outbox.addAgain(brand, party, new NoteStatement(note.hash())));
+            waypointAnchorRepository.markSent(note, outbox.addAgain(brand, party, new NoteStatement(note.hash())));
         } else if (outboxRepository.refused(note.outboxId()).isPresent()) {
-            transportLegRepository.sendAgainAt(note, unitOfWork.now() + AFTER_REFUSAL.toMillis());
+            waypointAnchorRepository.sendAgainAt(note, unitOfWork.now() + AFTER_REFUSAL.toMillis());
         } else {
             outbox.certified(note.outboxId()).ifPresent(sent -> {
                 if (chain.outcome(sent.batchId()) instanceof BatchOutcome.Final batch) {
                     // entries follow their batch's own leaf
-                    transportLegRepository.markCertified(note, batch.firstIndex() + 1 + sent.firstEntry());
+                    waypointAnchorRepository.markCertified(note, batch.firstIndex() + 1 + sent.firstEntry());
                 }
             });
         }

@@ -25,16 +25,16 @@ public class WaypointProofCollector {
 
     private final UnitOfWork unitOfWork;
     private final VisibleTransportQueries visibleTransportQueries;
-    private final TransportLegRepository transportLegRepository;
+    private final WaypointAnchorRepository waypointAnchorRepository;
 
     @Inject
     WaypointProofCollector(
             UnitOfWork unitOfWork,
             VisibleTransportQueries visibleTransportQueries,
-            TransportLegRepository transportLegRepository) {
+            WaypointAnchorRepository waypointAnchorRepository) {
         this.unitOfWork = unitOfWork;
         this.visibleTransportQueries = visibleTransportQueries;
-        this.transportLegRepository = transportLegRepository;
+        this.waypointAnchorRepository = waypointAnchorRepository;
     }
 
     /** Empty when there are too many. Call it outside transactions. */
@@ -49,7 +49,7 @@ public class WaypointProofCollector {
         for (VisibleTransport one : found) {
             WayProof proof = unitOfWork.readDatabaseOf(
                     one.brand(),
-                    () -> transportLegRepository.proof(one.transport().id()));
+                    () -> waypointAnchorRepository.proof(one.transport().id()));
             all.leaves().addAll(proof.leaves());
             all.documents().putAll(proof.documents());
         }

@@ -25,7 +25,7 @@ public class CustomerSuspensionService {
     private final SecurityLog log;
     private final EventPublisher eventPublisher;
     private final SuspensionQueries suspensionQueries;
-    private final CustomerStateRepository customerStateRepository;
+    private final LicenceWarningRepository licenceWarningRepository;
 
     @Inject
     CustomerSuspensionService(
@@ -33,8 +33,8 @@ public class CustomerSuspensionService {
             SecurityLog log,
             EventPublisher eventPublisher,
             SuspensionQueries suspensionQueries,
-            CustomerStateRepository customerStateRepository) {
-        this.customerStateRepository = customerStateRepository;
+            LicenceWarningRepository licenceWarningRepository) {
+        this.licenceWarningRepository = licenceWarningRepository;
         this.unitOfWork = unitOfWork;
         this.log = log;
         this.eventPublisher = eventPublisher;
@@ -47,7 +47,7 @@ public class CustomerSuspensionService {
         List<FieldFault> faults = faultsOfReason(reason);
         if (faults.isEmpty()) {
             unitOfWork.inDatabaseOf(new OrganisationId(customer.id()), () -> {
-                customerStateRepository.suspend(new Suspension(
+                licenceWarningRepository.suspend(new Suspension(
                         suspensionQueries.find().map(Suspension::since).orElseGet(unitOfWork::now), reason.strip()));
                 log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.SUSPENDED, reason.strip());
                 eventPublisher.publish(
@@ -66,7 +66,7 @@ public class CustomerSuspensionService {
         RequestOrigin.requireRecentFactor();
         if (customer.suspension().isPresent()) {
             unitOfWork.inDatabaseOf(new OrganisationId(customer.id()), () -> {
-                customerStateRepository.resume();
+                licenceWarningRepository.resume();
                 log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.RESUMED, "");
                 eventPublisher.publish(CustomerNewsEvent.toBrand(unitOfWork.newId(), "customer.resumed", ""));
                 eventPublisher.publish(

@@ -1,7 +1,7 @@
 package com.jitrace.app.governance.customer;
 
 import com.jitrace.app.governance.AdmissionService;
-import com.jitrace.app.governance.BrandRequest;
+import com.jitrace.app.governance.BrandApplicationForm;
 import com.jitrace.app.governance.GovernanceProposal;
 import com.jitrace.app.governance.ProposalService;
 import com.jitrace.app.organisation.account.AccountService;
@@ -110,9 +110,9 @@ public class FirstBrandAdmissionService {
     }
 
     private static Optional<String> fault(FirstBrand brand) {
-        if (!BrandRequest.isName(brand.name())) {
+        if (!BrandApplicationForm.isName(brand.name())) {
             return Optional.of("--name needs 2 to 120 letters, digits and simple punctuation.");
-        } else if (!BrandRequest.arePrefixes(brand.prefixes())) {
+        } else if (!BrandApplicationForm.arePrefixes(brand.prefixes())) {
             return Optional.of(
                     "--prefix needs GS1 company prefixes of 4 to 12 digits, separated by commas, none inside another.");
         } else if (!Invitee.isLogin(brand.login())) {

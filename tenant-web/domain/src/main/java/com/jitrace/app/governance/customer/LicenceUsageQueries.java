@@ -2,7 +2,7 @@ package com.jitrace.app.governance.customer;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.StatementCodec;
-import com.jitrace.app.sync.readmodel.CertificationQueries;
+import com.jitrace.app.sync.readmodel.ChainRecordStatusQueries;
 import com.jitrace.app.sync.readmodel.ItemHistoryQueries;
 import com.jitrace.app.sync.readmodel.RightsQueries;
 import com.jitrace.chain.entry.LicenceStatement;
@@ -19,18 +19,18 @@ class LicenceUsageQueries {
     private final Session session;
     private final ItemHistoryQueries itemHistoryQueries;
     private final RightsQueries rightsQueries;
-    private final CertificationQueries certificationQueries;
+    private final ChainRecordStatusQueries chainRecordStatusQueries;
 
     @Inject
     LicenceUsageQueries(
             Session session,
             ItemHistoryQueries itemHistoryQueries,
             RightsQueries rightsQueries,
-            CertificationQueries certificationQueries) {
+            ChainRecordStatusQueries chainRecordStatusQueries) {
         this.session = session;
         this.itemHistoryQueries = itemHistoryQueries;
         this.rightsQueries = rightsQueries;
-        this.certificationQueries = certificationQueries;
+        this.chainRecordStatusQueries = chainRecordStatusQueries;
     }
 
     LicenceBalance licenceBalance(long now) {
@@ -62,7 +62,7 @@ class LicenceUsageQueries {
         return new MonthlyUsage(
                 month.toString(),
                 rightsQueries.codesGrantedBy(grantedLicences),
-                certificationQueries.countCodesIssuedBetween(from, to),
+                chainRecordStatusQueries.countCodesIssuedBetween(from, to),
                 itemHistoryQueries.countEntriesBetween(from, to),
                 Sql.of(
                                 "SELECT SUM(checks) FROM check_day WHERE epoch_day BETWEEN ? AND ?",

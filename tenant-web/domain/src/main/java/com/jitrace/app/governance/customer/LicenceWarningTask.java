@@ -1,6 +1,6 @@
 package com.jitrace.app.governance.customer;
 
-import com.jitrace.app.governance.customer.CustomerStateRepository.Shortage;
+import com.jitrace.app.governance.customer.LicenceWarningRepository.Shortage;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.app.sync.projection.ProjectionProgress;
-import com.jitrace.app.sync.readmodel.CursorRepository;
+import com.jitrace.app.sync.readmodel.ReadModelCursorRepository;
 import com.jitrace.app.text.MinuteFormat;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -30,8 +30,8 @@ class LicenceWarningTask implements ScheduledTask {
     private final EventPublisher eventPublisher;
     private final Clock clock;
     private final LicenceUsageQueries licenceUsageQueries;
-    private final CustomerStateRepository customerStateRepository;
-    private final CursorRepository cursorRepository;
+    private final LicenceWarningRepository licenceWarningRepository;
+    private final ReadModelCursorRepository readModelCursorRepository;
 
     @Inject
     LicenceWarningTask(
@@ -41,16 +41,16 @@ class LicenceWarningTask implements ScheduledTask {
             EventPublisher eventPublisher,
             Clock clock,
             LicenceUsageQueries licenceUsageQueries,
-            CustomerStateRepository customerStateRepository,
-            CursorRepository cursorRepository) {
+            LicenceWarningRepository licenceWarningRepository,
+            ReadModelCursorRepository readModelCursorRepository) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.progress = progress;
         this.eventPublisher = eventPublisher;
         this.clock = clock;
         this.licenceUsageQueries = licenceUsageQueries;
-        this.customerStateRepository = customerStateRepository;
-        this.cursorRepository = cursorRepository;
+        this.licenceWarningRepository = licenceWarningRepository;
+        this.readModelCursorRepository = readModelCursorRepository;
     }
 
     @Override
@@ -72,9 +72,9 @@ class LicenceWarningTask implements ScheduledTask {
         long dueHeight = progress.of(brand).dueHeight();
         databases.inTransaction(brand, () -> {
             // a read model that is being rebuilt may lack the renewal
-            if (cursorRepository.height() >= dueHeight) {
+            if (readModelCursorRepository.height() >= dueHeight) {
                 for (Unsent one : unsent(licenceUsageQueries.licenceBalance(clock.millis()))) {
-                    customerStateRepository.storeWarning(
+                    licenceWarningRepository.storeWarning(
                             one.shortage(), one.news().key());
                     eventPublisher.publish(one.news());
                 }
@@ -99,7 +99,7 @@ class LicenceWarningTask implements ScheduledTask {
                                 String.valueOf(balance.licences().size()),
                                 String.format(Locale.ROOT, "%,d", balance.left()))));
         return Stream.concat(time.stream(), codes.stream())
-                .filter(one -> !customerStateRepository.isLastWarning(
+                .filter(one -> !licenceWarningRepository.isLastWarning(
                         one.shortage(), one.news().key()))
                 .toList();
     }

@@ -5,7 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
-import com.jitrace.app.sync.readmodel.CertifiedOwnKey;
+import com.jitrace.app.sync.readmodel.BrandKeyOnChain;
 import com.jitrace.chain.entry.OwnKey;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -40,7 +40,7 @@ public class PublicLicenceService {
     private final Clock clock;
     private final LicenceUsageQueries licenceUsageQueries;
     private final LicencePlanRepository licencePlanRepository;
-    private final CertifiedOwnKey certifiedOwnKey;
+    private final BrandKeyOnChain brandKeyOnChain;
 
     @Inject
     PublicLicenceService(
@@ -49,13 +49,13 @@ public class PublicLicenceService {
             Clock clock,
             LicenceUsageQueries licenceUsageQueries,
             LicencePlanRepository licencePlanRepository,
-            CertifiedOwnKey certifiedOwnKey) {
+            BrandKeyOnChain brandKeyOnChain) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.clock = clock;
         this.licenceUsageQueries = licenceUsageQueries;
         this.licencePlanRepository = licencePlanRepository;
-        this.certifiedOwnKey = certifiedOwnKey;
+        this.brandKeyOnChain = brandKeyOnChain;
     }
 
     /** What the operators offer, the smallest first. */
@@ -98,6 +98,6 @@ public class PublicLicenceService {
                         .mapToLong(LicenceBalance.HeldLicence::issued)
                         .sum(),
                 balance.until(),
-                databases.readOnly(brand.id(), () -> certifiedOwnKey.at(clock.millis())));
+                databases.readOnly(brand.id(), () -> brandKeyOnChain.at(clock.millis())));
     }
 }

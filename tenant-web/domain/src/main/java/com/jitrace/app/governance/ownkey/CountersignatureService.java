@@ -5,10 +5,10 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.outbox.HeldDecisionService;
-import com.jitrace.app.sync.outbox.HeldDecisionService.HeldDecision;
 import com.jitrace.app.sync.outbox.OutboxRepository;
-import com.jitrace.app.sync.readmodel.CertifiedOwnKey;
+import com.jitrace.app.sync.outbox.PendingCountersignatureService;
+import com.jitrace.app.sync.outbox.PendingCountersignatureService.HeldDecision;
+import com.jitrace.app.sync.readmodel.BrandKeyOnChain;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.chain.entry.ChainLimits;
 import com.jitrace.chain.entry.CountersignStatement;
@@ -47,29 +47,29 @@ public class CountersignatureService {
             Map<String, String> names) {}
 
     private final UnitOfWork unitOfWork;
-    private final HeldDecisionService heldDecisionService;
+    private final PendingCountersignatureService pendingCountersignatureService;
     private final ChainGateway chain;
     private final SecurityLog log;
-    private final HeldDecisionNameQueries heldDecisionNameQueries;
+    private final CountersignatureNameQueries countersignatureNameQueries;
     private final OutboxRepository outboxRepository;
-    private final CertifiedOwnKey certifiedOwnKey;
+    private final BrandKeyOnChain brandKeyOnChain;
 
     @Inject
     CountersignatureService(
             UnitOfWork unitOfWork,
-            HeldDecisionService heldDecisionService,
+            PendingCountersignatureService pendingCountersignatureService,
             ChainGateway chain,
             SecurityLog log,
-            HeldDecisionNameQueries heldDecisionNameQueries,
+            CountersignatureNameQueries countersignatureNameQueries,
             OutboxRepository outboxRepository,
-            CertifiedOwnKey certifiedOwnKey) {
+            BrandKeyOnChain brandKeyOnChain) {
         this.unitOfWork = unitOfWork;
-        this.heldDecisionService = heldDecisionService;
+        this.pendingCountersignatureService = pendingCountersignatureService;
         this.chain = chain;
         this.log = log;
-        this.heldDecisionNameQueries = heldDecisionNameQueries;
+        this.countersignatureNameQueries = countersignatureNameQueries;
         this.outboxRepository = outboxRepository;
-        this.certifiedOwnKey = certifiedOwnKey;
+        this.brandKeyOnChain = brandKeyOnChain;
     }
 
     public long count() {
@@ -86,7 +86,7 @@ public class CountersignatureService {
                         one.createdAt(),
                         notAfter,
                         message(one, notAfter),
-                        heldDecisionNameQueries.names(one)))
+                        countersignatureNameQueries.names(one)))
                 .toList());
     }
 
@@ -96,11 +96,12 @@ public class CountersignatureService {
             return List.of(FieldFault.of("notAfter", "ownkey.expired"));
         }
         return decide(submission, decision -> {
-            Optional<String> key = certifiedOwnKey.at(unitOfWork.now()).pub();
+            Optional<String> key = brandKeyOnChain.at(unitOfWork.now()).pub();
             if (key.isEmpty() || !SignatureVerifier.verify(key.get(), message(decision, notAfter), signature)) {
                 return List.of(FieldFault.of("signature", "ownkey.signature-bad"));
             }
-            heldDecisionService.resume(decision, new CountersignStatement(decision.partyId(), notAfter, signature));
+            pendingCountersignatureService.resume(
+                    decision, new CountersignStatement(decision.partyId(), notAfter, signature));
             log.recordInTransaction(
                     unitOfWork.user(), SecurityEvent.Kind.OWN_KEY_SIGNED, decision.subject() + " " + submission);
             return List.of();
@@ -110,7 +111,7 @@ public class CountersignatureService {
     /** Returns the faults. Declining needs no key. */
     public List<FieldFault> decline(long submission) {
         return decide(submission, decision -> {
-            heldDecisionService.decline(decision);
+            pendingCountersignatureService.decline(decision);
             log.recordInTransaction(
                     unitOfWork.user(), SecurityEvent.Kind.OWN_KEY_DECLINED, decision.subject() + " " + submission);
             return List.of();

@@ -6,8 +6,8 @@ import com.jitrace.app.organisation.notification.NotificationCreator;
 import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.sync.outbox.HeldDecisionService;
 import com.jitrace.app.sync.outbox.OutboxRepository;
+import com.jitrace.app.sync.outbox.PendingCountersignatureService;
 import com.jitrace.app.sync.outbox.SubmissionHeldEvent;
 import com.jitrace.chain.entry.OwnKeyChangeStatement;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -33,7 +33,9 @@ class OwnKeyNotifications {
 
     @Produces
     DomainEventListener notifier(
-            NotificationCreator notificationCreator, Databases databases, HeldDecisionService heldDecisionService) {
+            NotificationCreator notificationCreator,
+            Databases databases,
+            PendingCountersignatureService pendingCountersignatureService) {
         return new Notifier("own-key-notifications", notificationCreator)
                 .on(CHANGED, message("ownkey.changed"))
                 .on(LOST, message("ownkey.lost"))

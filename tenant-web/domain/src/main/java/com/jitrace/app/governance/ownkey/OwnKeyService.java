@@ -8,8 +8,8 @@ import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
-import com.jitrace.app.sync.outbox.HeldDecisionService;
-import com.jitrace.app.sync.readmodel.CertifiedOwnKey;
+import com.jitrace.app.sync.outbox.PendingCountersignatureService;
+import com.jitrace.app.sync.readmodel.BrandKeyOnChain;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.chain.entry.OwnKey;
 import com.jitrace.chain.entry.OwnKeyChangeStatement;
@@ -38,25 +38,25 @@ public class OwnKeyService {
 
     private final UnitOfWork unitOfWork;
     private final OrganisationDirectory organisationDirectory;
-    private final HeldDecisionService heldDecisionService;
+    private final PendingCountersignatureService pendingCountersignatureService;
     private final ChainRulesVersion rules;
     private final SecurityLog log;
-    private final CertifiedOwnKey certifiedOwnKey;
+    private final BrandKeyOnChain brandKeyOnChain;
 
     @Inject
     OwnKeyService(
             UnitOfWork unitOfWork,
             OrganisationDirectory organisationDirectory,
-            HeldDecisionService heldDecisionService,
+            PendingCountersignatureService pendingCountersignatureService,
             ChainRulesVersion rules,
             SecurityLog log,
-            CertifiedOwnKey certifiedOwnKey) {
+            BrandKeyOnChain brandKeyOnChain) {
         this.unitOfWork = unitOfWork;
         this.organisationDirectory = organisationDirectory;
-        this.heldDecisionService = heldDecisionService;
+        this.pendingCountersignatureService = pendingCountersignatureService;
         this.rules = rules;
         this.log = log;
-        this.certifiedOwnKey = certifiedOwnKey;
+        this.brandKeyOnChain = brandKeyOnChain;
     }
 
     public String brandParty() {
@@ -64,7 +64,7 @@ public class OwnKeyService {
     }
 
     public OwnKey current() {
-        return unitOfWork.inTransaction(() -> certifiedOwnKey.at(unitOfWork.now()));
+        return unitOfWork.inTransaction(() -> brandKeyOnChain.at(unitOfWork.now()));
     }
 
     /** Registers the first key, or asks to replace the present one. */
@@ -105,7 +105,7 @@ public class OwnKeyService {
         }
         OwnKeyChangeStatement change = new OwnKeyChangeStatement(brandParty(), next, before.seq() + 1, lost);
         return unitOfWork.inTransaction(() -> {
-            Optional<Long> submission = heldDecisionService.addKeyChange(unitOfWork.user(), change);
+            Optional<Long> submission = pendingCountersignatureService.addKeyChange(unitOfWork.user(), change);
             if (submission.isEmpty()) {
                 return new NotChanged("", "ownkey.busy");
             }

@@ -11,8 +11,8 @@ import com.jitrace.app.sync.document.CommitmentFactory;
 import com.jitrace.app.sync.document.CommitmentOpening;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.BrandKeyOnChain;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.CertifiedOwnKey;
 import com.jitrace.chain.entry.AdmitStatement;
 import com.jitrace.chain.entry.AuthoriseStatement;
 import com.jitrace.chain.entry.ChainLimits;
@@ -40,7 +40,7 @@ class AdmissionOutboxRepository {
     private final EventPublisher eventPublisher;
     private final SecurityLog log;
     private final CommitmentOpeningRepository commitmentOpeningRepository;
-    private final CertifiedOwnKey certifiedOwnKey;
+    private final BrandKeyOnChain brandKeyOnChain;
 
     @Inject
     AdmissionOutboxRepository(
@@ -50,20 +50,20 @@ class AdmissionOutboxRepository {
             EventPublisher eventPublisher,
             SecurityLog log,
             CommitmentOpeningRepository commitmentOpeningRepository,
-            CertifiedOwnKey certifiedOwnKey) {
+            BrandKeyOnChain brandKeyOnChain) {
         this.unitOfWork = unitOfWork;
         this.commitmentFactory = commitmentFactory;
         this.outbox = outbox;
         this.eventPublisher = eventPublisher;
         this.log = log;
         this.commitmentOpeningRepository = commitmentOpeningRepository;
-        this.certifiedOwnKey = certifiedOwnKey;
+        this.brandKeyOnChain = brandKeyOnChain;
     }
 
     /** In a transaction on the patron's database. Returns the rows of its outbox that have the authorisations. */
-    List<Long> write(AdmittingParty patron, PartnerDirectoryChange change, Map<String, PartnerFirstKey> keys) {
+    List<Long> write(PartnerAdmitter patron, PartnerDirectoryChange change, Map<String, PartnerFirstKey> keys) {
         Map<String, AdmitStatement> admissions = admissions(patron, change.added(), keys);
-        boolean held = certifiedOwnKey.at(unitOfWork.now()).pub().isPresent();
+        boolean held = brandKeyOnChain.at(unitOfWork.now()).pub().isPresent();
         List<Long> submissions = new ArrayList<>();
         for (List<AuthoriseStatement> some : decisions(change.grants())) {
             List<Statement> statements = new ArrayList<>();
@@ -79,14 +79,14 @@ class AdmissionOutboxRepository {
         return submissions;
     }
 
-    private long add(AdmittingParty patron, List<Statement> statements) {
+    private long add(PartnerAdmitter patron, List<Statement> statements) {
         SignedInUser who = unitOfWork.user();
         return outbox.add(
                 who.organisation(), patron.party().id(), statements.getFirst().type(), who, statements);
     }
 
     private Map<String, AdmitStatement> admissions(
-            AdmittingParty patron, List<NewPartner> added, Map<String, PartnerFirstKey> keys) {
+            PartnerAdmitter patron, List<NewPartner> added, Map<String, PartnerFirstKey> keys) {
         Map<String, AdmitStatement> admissions = new HashMap<>();
         List<CommitmentOpening> names = new ArrayList<>();
         for (NewPartner partner : added) {

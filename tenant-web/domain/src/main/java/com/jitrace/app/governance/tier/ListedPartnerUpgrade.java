@@ -34,7 +34,7 @@ class ListedPartnerUpgrade {
     }
 
     /** Empty unless this patron has listed it. A row that a restore has brought back does not count for a partner that has an organisation. */
-    Optional<ListedPartnerRepository.ListedPartner> find(AdmittingParty patron, String party) {
+    Optional<ListedPartnerRepository.ListedPartner> find(PartnerAdmitter patron, String party) {
         return databases
                 .readOnly(patron.party().tenant(), () -> listed.find(party))
                 .filter(found -> found.parent().equals(patron.asParent()))

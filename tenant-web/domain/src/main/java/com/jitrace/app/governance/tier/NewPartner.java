@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 record NewPartner(
         PartnerEntry entry, AuthorisationPreset preset, TerritoryGrant grant, Optional<OrganisationId> organisation) {
     static NewPartner of(
-            AdmittingParty patron,
+            PartnerAdmitter patron,
             String name,
             PartnerForm form,
             Optional<OrganisationId> organisation,

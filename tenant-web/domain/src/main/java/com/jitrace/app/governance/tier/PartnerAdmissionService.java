@@ -41,7 +41,7 @@ public class PartnerAdmissionService {
     }
 
     private final UnitOfWork unitOfWork;
-    private final AdmittingPartyService admittingPartyService;
+    private final PartnerAdmitterFinder partnerAdmitterFinder;
     private final PartnerRequestCreator partnerRequestCreator;
     private final PartnerDirectoryWriter partnerDirectoryWriter;
     private final ChainAvailability chain;
@@ -49,22 +49,22 @@ public class PartnerAdmissionService {
     @Inject
     PartnerAdmissionService(
             UnitOfWork unitOfWork,
-            AdmittingPartyService admittingPartyService,
+            PartnerAdmitterFinder partnerAdmitterFinder,
             PartnerRequestCreator partnerRequestCreator,
             PartnerDirectoryWriter partnerDirectoryWriter,
             ChainAvailability chain) {
         this.unitOfWork = unitOfWork;
-        this.admittingPartyService = admittingPartyService;
+        this.partnerAdmitterFinder = partnerAdmitterFinder;
         this.partnerRequestCreator = partnerRequestCreator;
         this.partnerDirectoryWriter = partnerDirectoryWriter;
         this.chain = chain;
     }
 
-    /** @param under the id of the {@link AdmittingParty} */
+    /** @param under the id of the {@link PartnerAdmitter} */
     public Outcome admit(String under, PartnerForm form) {
-        Optional<AdmittingParty> patron = admittingPartyService.find(under);
+        Optional<PartnerAdmitter> patron = partnerAdmitterFinder.find(under);
         List<FieldFault> faults =
-                patron.map(one -> faults(one, form)).orElseGet(() -> List.of(admittingPartyService.whyNone()));
+                patron.map(one -> faults(one, form)).orElseGet(() -> List.of(partnerAdmitterFinder.whyNone()));
         if (!faults.isEmpty()) {
             return new NotAdmitted(faults);
         }
@@ -98,8 +98,8 @@ public class PartnerAdmissionService {
                 patron.get(), known.get().name(), form, Optional.of(known.get().id()), Optional.empty());
     }
 
-    private List<FieldFault> faults(AdmittingParty patron, PartnerForm form) {
-        if (admittingPartyService.isBrandSuspended(patron)) {
+    private List<FieldFault> faults(PartnerAdmitter patron, PartnerForm form) {
+        if (partnerAdmitterFinder.isBrandSuspended(patron)) {
             return List.of(FieldFault.of("", Suspension.REFUSAL));
         }
         List<FieldFault> faults =
@@ -115,7 +115,7 @@ public class PartnerAdmissionService {
     }
 
     /** Also those of its details and its sign-in name. */
-    List<FieldFault> faultsOfName(AdmittingParty patron, PartnerForm form, PartnerDirectory directory) {
+    List<FieldFault> faultsOfName(PartnerAdmitter patron, PartnerForm form, PartnerDirectory directory) {
         PartnerEntry entry = new PartnerEntry("", form.shownName(), patron.asParent(), form.details());
         if (form.isListed()) {
             return PartnerEntryValidator.of(entry, directory);
@@ -135,7 +135,7 @@ public class PartnerAdmissionService {
     }
 
     private Outcome admit(
-            AdmittingParty patron,
+            PartnerAdmitter patron,
             String name,
             PartnerForm form,
             Optional<OrganisationId> organisation,

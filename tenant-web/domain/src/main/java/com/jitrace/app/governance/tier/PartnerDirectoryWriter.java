@@ -49,16 +49,16 @@ class PartnerDirectoryWriter {
         this.territories = territories;
     }
 
-    PartnerDirectory directoryOf(AdmittingParty patron) {
+    PartnerDirectory directoryOf(PartnerAdmitter patron) {
         return patron.partOf(unitOfWork.readDatabaseOf(patron.party().tenant(), () -> partners.directory()));
     }
 
     /** Why a patron cannot list so many further partners. */
-    Optional<FieldFault> againstListing(AdmittingParty patron, int more) {
+    Optional<FieldFault> againstListing(PartnerAdmitter patron, int more) {
         return unitOfWork.readDatabaseOf(patron.party().tenant(), () -> beyondLimit(patron, more));
     }
 
-    private Optional<FieldFault> beyondLimit(AdmittingParty patron, int more) {
+    private Optional<FieldFault> beyondLimit(PartnerAdmitter patron, int more) {
         Map<String, Long> counts = listed.counts();
         long own = counts.getOrDefault(patron.asParent(), 0L) + more;
         long ofDistributors =
@@ -73,7 +73,7 @@ class PartnerDirectoryWriter {
     }
 
     /** The outcome has the parties of the added partners, and the rows of the patron's outbox with their authorisations. */
-    SaveResult write(AdmittingParty patron, PartnerDirectoryChange change, ImportRun run) {
+    SaveResult write(PartnerAdmitter patron, PartnerDirectoryChange change, ImportRun run) {
         Party brand = organisationDirectory.ownParty(patron.party().tenant()).orElseThrow();
         Map<String, PartnerFirstKey> keys = new HashMap<>();
         for (NewPartner partner : change.added()) {
@@ -98,7 +98,7 @@ class PartnerDirectoryWriter {
     }
 
     private SaveResult writeOfBrand(
-            AdmittingParty brand, PartnerDirectoryChange change, Map<String, PartnerFirstKey> ofOrganisations) {
+            PartnerAdmitter brand, PartnerDirectoryChange change, Map<String, PartnerFirstKey> ofOrganisations) {
         List<FieldFault> faults = new ArrayList<>(change.faults(partners.directory()));
         beyondLimit(brand, change.listed().size()).ifPresent(faults::add);
         if (!faults.isEmpty()) {

@@ -80,7 +80,7 @@ record PartnerFileRow(int line, PartnerForm form) {
         return ended;
     }
 
-    static PartnerFileRow read(FieldRow row, AdmittingParty patron, ImportFileCheck check) {
+    static PartnerFileRow read(FieldRow row, PartnerAdmitter patron, ImportFileCheck check) {
         Optional<Boolean> admits = YesNoParser.read(row.text("admits"));
         if (admits.isEmpty() && !SpellingNormaliser.fold(row.text("admits")).isEmpty()) {
             check.fault(row.fault("admits", "table.yes-or-no", row.text("admits")));

@@ -45,7 +45,7 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class PartnerImporter implements Importer {
     public static final String KIND = "partners";
-    /** The option with the id of the {@link AdmittingParty}. */
+    /** The option with the id of the {@link PartnerAdmitter}. */
     public static final String UNDER = "under";
 
     static final int ROWS_MAX = 10_000;
@@ -54,7 +54,7 @@ public class PartnerImporter implements Importer {
     static final int NEW_LOGINS_MAX = 100;
 
     private final UnitOfWork unitOfWork;
-    private final AdmittingPartyService admittingPartyService;
+    private final PartnerAdmitterFinder partnerAdmitterFinder;
     private final PartnerAdmissionService partnerAdmissionService;
     private final PartnerDirectoryWriter partnerDirectoryWriter;
     private final TerritoryService territories;
@@ -63,13 +63,13 @@ public class PartnerImporter implements Importer {
     @Inject
     PartnerImporter(
             UnitOfWork unitOfWork,
-            AdmittingPartyService admittingPartyService,
+            PartnerAdmitterFinder partnerAdmitterFinder,
             PartnerAdmissionService partnerAdmissionService,
             PartnerDirectoryWriter partnerDirectoryWriter,
             TerritoryService territories,
             PartnershipService partnershipService) {
         this.unitOfWork = unitOfWork;
-        this.admittingPartyService = admittingPartyService;
+        this.partnerAdmitterFinder = partnerAdmitterFinder;
         this.partnerAdmissionService = partnerAdmissionService;
         this.partnerDirectoryWriter = partnerDirectoryWriter;
         this.territories = territories;
@@ -95,9 +95,9 @@ public class PartnerImporter implements Importer {
     public List<ImportField> fields(ImportTable table, ImportOptions options) {
         return PartnerFileRow.fields(
                 table,
-                admittingPartyService
+                partnerAdmitterFinder
                         .find(options.text(UNDER))
-                        .filter(AdmittingParty::isBrand)
+                        .filter(PartnerAdmitter::isBrand)
                         .isPresent());
     }
 
@@ -113,10 +113,10 @@ public class PartnerImporter implements Importer {
 
     @Override
     public Writer check(ImportFileCheck check) throws UnreadableTableException {
-        AdmittingParty patron = admittingPartyService
+        PartnerAdmitter patron = partnerAdmitterFinder
                 .find(check.options().text(UNDER))
-                .orElseThrow(() -> new UnreadableTableException(admittingPartyService.whyNone()));
-        if (admittingPartyService.isBrandSuspended(patron)) {
+                .orElseThrow(() -> new UnreadableTableException(partnerAdmitterFinder.whyNone()));
+        if (partnerAdmitterFinder.isBrandSuspended(patron)) {
             throw new UnreadableTableException(Suspension.REFUSAL);
         }
         check.askAbout(ColumnHeader.EXPIRES);
@@ -165,7 +165,7 @@ public class PartnerImporter implements Importer {
     }
 
     private void checkNew(
-            AdmittingParty patron, PartnerFileRow row, PartnerDirectory directory, ImportFileCheck check) {
+            PartnerAdmitter patron, PartnerFileRow row, PartnerDirectory directory, ImportFileCheck check) {
         PartnerForm form = row.form();
         // a row that has lost its name must not become a market
         List<FieldFault> ofName = form.name().isEmpty() && form.isListed()
@@ -178,7 +178,7 @@ public class PartnerImporter implements Importer {
     }
 
     private SaveResult write(
-            AdmittingParty patron, List<PartnerForm> added, PartnerFileUpdates updates, ImportRun run) {
+            PartnerAdmitter patron, List<PartnerForm> added, PartnerFileUpdates updates, ImportRun run) {
         long now = unitOfWork.now();
         List<NewPartner> listed = added.stream()
                 .filter(PartnerForm::isListed)

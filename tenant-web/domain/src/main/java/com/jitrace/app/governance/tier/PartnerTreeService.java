@@ -100,7 +100,7 @@ public class PartnerTreeService {
     private final PartnershipService partnershipService;
     private final DeliveryStateQueries.Factory arrivalQueriesFactory;
     private final TerritoryQueries territoryQueries;
-    private final PartnerFigureQueries partnerFigureQueries;
+    private final PartnerStatisticsQueries partnerStatisticsQueries;
     private final PartnershipRepository partnershipRepository;
     private final PartnerStockQueries partnerStockQueries;
 
@@ -113,7 +113,7 @@ public class PartnerTreeService {
             PartnershipService partnershipService,
             DeliveryStateQueries.Factory arrivalQueriesFactory,
             TerritoryQueries territoryQueries,
-            PartnerFigureQueries partnerFigureQueries,
+            PartnerStatisticsQueries partnerStatisticsQueries,
             PartnershipRepository partnershipRepository,
             PartnerStockQueries partnerStockQueries) {
         this.partnershipService = partnershipService;
@@ -123,7 +123,7 @@ public class PartnerTreeService {
         this.readModelQueries = readModelQueries;
         this.arrivalQueriesFactory = arrivalQueriesFactory;
         this.territoryQueries = territoryQueries;
-        this.partnerFigureQueries = partnerFigureQueries;
+        this.partnerStatisticsQueries = partnerStatisticsQueries;
         this.partnershipRepository = partnershipRepository;
         this.partnerStockQueries = partnerStockQueries;
     }
@@ -177,7 +177,7 @@ public class PartnerTreeService {
                 PartnerDirectory.sorted(members, one -> one.entry().details().number());
             case "salesperson" ->
                 PartnerDirectory.sorted(members, one -> one.entry().details().salesperson());
-            case "sites" -> bySum(members, channels, partnerFigureQueries::siteCounts);
+            case "sites" -> bySum(members, channels, partnerStatisticsQueries::siteCounts);
             case "stock" ->
                 bySum(members, channels.stream().filter(Channel::isOwn).toList(), partnerStockQueries::itemsByHolder);
             default -> members;
@@ -218,13 +218,13 @@ public class PartnerTreeService {
 
     /** For each of these parties that has an organisation: 1 if that has an account, else 0. */
     private Map<String, Long> joined(OrganisationId brand, List<String> parties) {
-        return unitOfWork.inControlDatabase(() -> partnerFigureQueries.joined(brand, parties));
+        return unitOfWork.inControlDatabase(() -> partnerStatisticsQueries.joined(brand, parties));
     }
 
     /** The items that lie with partners whose authorisations have all ended. */
     @Allowed(Role.BRAND_ADMIN)
     public long strandedItems() {
-        return unitOfWork.inTransaction(() -> partnerFigureQueries.strandedItems(unitOfWork.now()));
+        return unitOfWork.inTransaction(() -> partnerStatisticsQueries.strandedItems(unitOfWork.now()));
     }
 
     private List<TierRow> rows(Stream<Member> members) {
@@ -258,7 +258,7 @@ public class PartnerTreeService {
                     .filter(auth -> auth.lasts(now))
                     .collect(Collectors.groupingBy(CertifiedAuthorisation::toParty));
             Map<String, PartnerTerritory> territories = territoryQueries.byParty(given);
-            Map<String, Long> sites = partnerFigureQueries.siteCountsOf(parties);
+            Map<String, Long> sites = partnerStatisticsQueries.siteCountsOf(parties);
             Map<String, Long> items = channel.isOwn() ? partnerStockQueries.itemsHeldBy(parties) : Map.of();
             Function<String, Receipts> receipts = receipts(parties);
             Set<String> codeReaders = partnershipRepository.codeReadersAmong(parties);

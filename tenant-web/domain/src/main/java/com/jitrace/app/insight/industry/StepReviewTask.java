@@ -2,9 +2,9 @@ package com.jitrace.app.insight.industry;
 
 import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.PackCaller;
-import com.jitrace.app.extension.PackCursorRepository;
 import com.jitrace.app.extension.PackFinding;
-import com.jitrace.app.extension.editing.RuleSetNoteTask;
+import com.jitrace.app.extension.PackReviewCursorRepository;
+import com.jitrace.app.extension.editing.RuleSetAnchorTask;
 import com.jitrace.app.goods.context.SimilarItemGroup;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -37,8 +37,8 @@ public class StepReviewTask implements ScheduledTask {
     private final StepRuleReplay stepRuleReplay;
     private final PackCaller packCaller;
     private final EventPublisher eventPublisher;
-    private final RuleSetNoteTask ruleSetNotes;
-    private final PackCursorRepository packCursorRepository;
+    private final RuleSetAnchorTask ruleSetAnchorTask;
+    private final PackReviewCursorRepository packReviewCursorRepository;
     private final PackFindingRepository packFindingRepository;
     private final ItemEventRepository itemEventRepository;
 
@@ -49,24 +49,24 @@ public class StepReviewTask implements ScheduledTask {
             StepRuleReplay stepRuleReplay,
             PackCaller packCaller,
             EventPublisher eventPublisher,
-            RuleSetNoteTask ruleSetNotes,
-            PackCursorRepository packCursorRepository,
+            RuleSetAnchorTask ruleSetAnchorTask,
+            PackReviewCursorRepository packReviewCursorRepository,
             PackFindingRepository packFindingRepository,
             ItemEventRepository itemEventRepository) {
-        this.ruleSetNotes = ruleSetNotes;
+        this.ruleSetAnchorTask = ruleSetAnchorTask;
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.stepRuleReplay = stepRuleReplay;
         this.packCaller = packCaller;
         this.eventPublisher = eventPublisher;
-        this.packCursorRepository = packCursorRepository;
+        this.packReviewCursorRepository = packReviewCursorRepository;
         this.packFindingRepository = packFindingRepository;
         this.itemEventRepository = itemEventRepository;
     }
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        return look -> packCursorRepository
+        return look -> packReviewCursorRepository
                         .position()
                         .filter(last -> !itemEventRepository.after(last, 1).isEmpty())
                         .isPresent()
@@ -80,7 +80,7 @@ public class StepReviewTask implements ScheduledTask {
         boolean more = true;
         while (more && System.nanoTime() - begun < TURN_MAX.toNanos()) {
             more = databases
-                    .readOnly(brand, packCursorRepository::position)
+                    .readOnly(brand, packReviewCursorRepository::position)
                     .map(last -> reviewAfter(brand, last))
                     .orElse(false);
         }
@@ -94,14 +94,14 @@ public class StepReviewTask implements ScheduledTask {
             return false;
         }
         // these steps may follow a note that has not put its version in force yet
-        ruleSetNotes.run(brand);
+        ruleSetAnchorTask.run(brand);
         String brandParty = organisationDirectory.brandParty(brand);
         List<Found> found = new ArrayList<>();
         for (StepRuleReplay.Replayed one : stepRuleReplay.of(brand, brandParty, steps)) {
             review(one).forEach(finding -> found.add(new Found(one.event(), one.goods(), finding)));
         }
         return databases.inTransaction(brand, () -> {
-            if (packCursorRepository.move(last, steps.getLast().id())) {
+            if (packReviewCursorRepository.move(last, steps.getLast().id())) {
                 found.forEach(one -> store(one));
             }
             return true;

@@ -1,8 +1,8 @@
 package com.jitrace.app.insight.monthly;
 
 import com.jitrace.app.organisation.account.AccountMailSettings;
+import com.jitrace.app.organisation.account.AccountMailSettingsRepository;
 import com.jitrace.app.organisation.account.AccountService;
-import com.jitrace.app.organisation.account.MailboxRepository;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.mail.MailContent;
@@ -40,8 +40,8 @@ class MonthlyReportMailTask implements ScheduledTask {
     private final AccountService accountService;
     private final MailQueue mail;
     private final Clock clock;
-    private final MailedMonthRepository mailedMonthRepository;
-    private final MailboxRepository mailboxRepository;
+    private final MailedMonthlyReportRepository mailedMonthlyReportRepository;
+    private final AccountMailSettingsRepository accountMailSettingsRepository;
     private final SiteQueries siteQueries;
 
     @Inject
@@ -52,8 +52,8 @@ class MonthlyReportMailTask implements ScheduledTask {
             AccountService accountService,
             MailQueue mail,
             Clock clock,
-            MailedMonthRepository mailedMonthRepository,
-            MailboxRepository mailboxRepository,
+            MailedMonthlyReportRepository mailedMonthlyReportRepository,
+            AccountMailSettingsRepository accountMailSettingsRepository,
             SiteQueries siteQueries) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
@@ -61,8 +61,8 @@ class MonthlyReportMailTask implements ScheduledTask {
         this.accountService = accountService;
         this.mail = mail;
         this.clock = clock;
-        this.mailedMonthRepository = mailedMonthRepository;
-        this.mailboxRepository = mailboxRepository;
+        this.mailedMonthlyReportRepository = mailedMonthlyReportRepository;
+        this.accountMailSettingsRepository = accountMailSettingsRepository;
         this.siteQueries = siteQueries;
     }
 
@@ -75,7 +75,7 @@ class MonthlyReportMailTask implements ScheduledTask {
         }
         return look -> {
             ZoneId zone = siteQueries.zone();
-            YearMonth next = mailedMonthRepository
+            YearMonth next = mailedMonthlyReportRepository
                     .latest()
                     .map(mailed -> mailed.plusMonths(1))
                     .orElseGet(() -> YearMonth.from(
@@ -92,7 +92,8 @@ class MonthlyReportMailTask implements ScheduledTask {
         YearMonth month = monthlyReportBuilder.thisMonth(brand).minusMonths(1);
         Map<Language, Map<String, MailRecipient>> readers = new HashMap<>();
         for (String account : accountService.having(brand, Set.of(Role.BRAND_ADMIN, Role.BRAND_USER))) {
-            AccountMailSettings box = databases.inControlTransaction(() -> mailboxRepository.findOrNew(account));
+            AccountMailSettings box =
+                    databases.inControlTransaction(() -> accountMailSettingsRepository.findOrNew(account));
             box.recipient()
                     .filter(to -> box.pace(AccountMailSettings.Topic.MONTHLY) != AccountMailSettings.Pace.NEVER)
                     .ifPresent(to -> readers.computeIfAbsent(to.language(), first -> new HashMap<>())
@@ -100,7 +101,7 @@ class MonthlyReportMailTask implements ScheduledTask {
         }
         readers.forEach((language, byAccount) -> send(brand, month, Texts.in(language), byAccount));
         databases.inTransaction(brand, () -> {
-            mailedMonthRepository.insert(month);
+            mailedMonthlyReportRepository.insert(month);
             return true;
         });
     }

@@ -65,7 +65,7 @@ public class PageRefreshQueries {
     private final Databases databases;
     private final CurrentUser user;
     private final Clock clock;
-    private final Instance<ChangeStampQueries> tables;
+    private final Instance<TableChangeQueries> tables;
     private final VisibleTransportQueries visibleTransportQueries;
     private final Session session;
     private final MovementStepQueries movementStepQueries;
@@ -75,7 +75,7 @@ public class PageRefreshQueries {
             Databases databases,
             CurrentUser user,
             Clock clock,
-            Instance<ChangeStampQueries> tables,
+            Instance<TableChangeQueries> tables,
             VisibleTransportQueries visibleTransportQueries,
             Session session,
             MovementStepQueries movementStepQueries) {
@@ -102,7 +102,7 @@ public class PageRefreshQueries {
                                         Sql.joined(
                                                 ", ",
                                                 tables.stream()
-                                                        .map(ChangeStampQueries::stamp)
+                                                        .map(TableChangeQueries::stamp)
                                                         .toList()))
                                 .texts(session))
                 .getFirst();

@@ -33,7 +33,7 @@ public class ApiKey {
     @SuppressWarnings("NullAway.Init")
     protected ApiKey() {}
 
-    ApiKey(String hash, String id, String accountId, KeyRequest wish, long createdAt) {
+    ApiKey(String hash, String id, String accountId, ApiKeySettings wish, long createdAt) {
         this.hash = hash;
         this.id = id;
         this.keyLine = id;
@@ -112,8 +112,8 @@ public class ApiKey {
     }
 
     /** Lets this key end after the overlap at the latest, and returns the settings of its successor. */
-    KeyRequest replace(long now, Duration overlap) {
-        KeyRequest same = new KeyRequest(label, scopes(), Duration.ofMillis(expiresAt - createdAt));
+    ApiKeySettings replace(long now, Duration overlap) {
+        ApiKeySettings same = new ApiKeySettings(label, scopes(), Duration.ofMillis(expiresAt - createdAt));
         replacedAt = now;
         expiresAt = Math.min(expiresAt, now + overlap.toMillis());
         return same;

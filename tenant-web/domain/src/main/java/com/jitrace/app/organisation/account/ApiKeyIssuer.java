@@ -49,11 +49,11 @@ public class ApiKeyIssuer {
             Account account = accountRepository
                     .findByLogin(login)
                     .orElseThrow(() -> new IllegalArgumentException("there is no account " + login));
-            return add(account.id(), new KeyRequest(label, Set.of(ApiKeyScope.ALL), validFor));
+            return add(account.id(), new ApiKeySettings(label, Set.of(ApiKeyScope.ALL), validFor));
         });
     }
 
-    String add(String accountId, KeyRequest wish) {
+    String add(String accountId, ApiKeySettings wish) {
         String key = "jtk_" + SecretTokens.random(random);
         String id = idGenerator.next();
         apiKeyRepository.insert(new ApiKey(SecretTokens.sha256(key), id, accountId, wish, clock.millis()));

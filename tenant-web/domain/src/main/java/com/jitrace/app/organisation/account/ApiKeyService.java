@@ -69,7 +69,7 @@ public class ApiKeyService {
     }
 
     /** Returns the secret, which cannot be shown again. Empty when there are too many keys. */
-    public Optional<String> create(KeyRequest wish) {
+    public Optional<String> create(ApiKeySettings wish) {
         RequestOrigin.requireRecentFactor();
         SignedInUser who = user.required();
         if (databases.inControlTransaction(

@@ -48,7 +48,7 @@ public class InvitationService {
     private final AccountOrganisationQueries accountOrganisationQueries;
     private final AccountRepository accountRepository;
     private final InvitationRepository invitationRepository;
-    private final MailboxRepository mailboxRepository;
+    private final AccountMailSettingsRepository accountMailSettingsRepository;
     private final OrganisationRepository organisationRepository;
 
     @Inject
@@ -63,7 +63,7 @@ public class InvitationService {
             AccountOrganisationQueries accountOrganisationQueries,
             AccountRepository accountRepository,
             InvitationRepository invitationRepository,
-            MailboxRepository mailboxRepository,
+            AccountMailSettingsRepository accountMailSettingsRepository,
             OrganisationRepository organisationRepository) {
         this.databases = databases;
         this.clock = clock;
@@ -72,7 +72,7 @@ public class InvitationService {
         this.accountOrganisationQueries = accountOrganisationQueries;
         this.accountRepository = accountRepository;
         this.invitationRepository = invitationRepository;
-        this.mailboxRepository = mailboxRepository;
+        this.accountMailSettingsRepository = accountMailSettingsRepository;
         this.organisationRepository = organisationRepository;
     }
 
@@ -240,7 +240,8 @@ public class InvitationService {
         invitationRepository.flush();
         invitation
                 .recipient()
-                .ifPresent(to -> mailboxRepository.findOrInsert(account.id()).confirm(to));
+                .ifPresent(to ->
+                        accountMailSettingsRepository.findOrInsert(account.id()).confirm(to));
         return account.signedIn(accountOrganisationQueries
                 .findOrganisation(account.organisationId())
                 .orElseThrow()

@@ -36,7 +36,7 @@ public class MailPreferenceService {
     private final SecurityLog log;
     private final CurrentUser user;
     private final AccountRepository accountRepository;
-    private final MailboxRepository mailboxRepository;
+    private final AccountMailSettingsRepository accountMailSettingsRepository;
     private final PasswordLinkRepository passwordLinkRepository;
     private final QueuedMailRepository queuedMailRepository;
 
@@ -48,7 +48,7 @@ public class MailPreferenceService {
             SecurityLog log,
             CurrentUser user,
             AccountRepository accountRepository,
-            MailboxRepository mailboxRepository,
+            AccountMailSettingsRepository accountMailSettingsRepository,
             PasswordLinkRepository passwordLinkRepository,
             QueuedMailRepository queuedMailRepository) {
         this.databases = databases;
@@ -57,14 +57,14 @@ public class MailPreferenceService {
         this.log = log;
         this.user = user;
         this.accountRepository = accountRepository;
-        this.mailboxRepository = mailboxRepository;
+        this.accountMailSettingsRepository = accountMailSettingsRepository;
         this.passwordLinkRepository = passwordLinkRepository;
         this.queuedMailRepository = queuedMailRepository;
     }
 
     public AccountMailSettings own() {
         return databases.inControlTransaction(
-                () -> mailboxRepository.findOrNew(user.required().accountId()));
+                () -> accountMailSettingsRepository.findOrNew(user.required().accountId()));
     }
 
     /** Sends a link to a new address; returns the key of a text when it is refused. It takes the password, because the address can replace it. */
@@ -77,7 +77,7 @@ public class MailPreferenceService {
                 .or(() -> databases.inControlTransaction(() -> {
                     Optional<String> refusal = mail.refusal(to, "address");
                     if (refusal.isEmpty()) {
-                        mailboxRepository
+                        accountMailSettingsRepository
                                 .findOrInsert(who.accountId())
                                 .want(to, token, clock.millis() + LINK_VALID.toMillis());
                         mail.add(
@@ -103,7 +103,7 @@ public class MailPreferenceService {
     private void replace(Consumer<AccountMailSettings> change) {
         SignedInUser who = user.required();
         databases.inControlTransaction(() -> {
-            AccountMailSettings box = mailboxRepository.findOrInsert(who.accountId());
+            AccountMailSettings box = accountMailSettingsRepository.findOrInsert(who.accountId());
             box.recipient()
                     .ifPresent(old -> mail.add(
                             who.organisationId(), MailContent.of(old, "address-ended", "/console/mail.xhtml")));
@@ -116,7 +116,9 @@ public class MailPreferenceService {
 
     public void choose(Map<AccountMailSettings.Topic, AccountMailSettings.Pace> paces, Language language) {
         databases.inControlTransaction(() -> {
-            mailboxRepository.findOrInsert(user.required().accountId()).choose(paces, language);
+            accountMailSettingsRepository
+                    .findOrInsert(user.required().accountId())
+                    .choose(paces, language);
             return true;
         });
     }

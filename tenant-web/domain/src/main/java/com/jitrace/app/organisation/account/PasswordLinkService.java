@@ -42,7 +42,7 @@ public class PasswordLinkService {
     private final AccountOrganisationQueries accountOrganisationQueries;
     private final AccountRepository accountRepository;
     private final ApiKeyRepository apiKeyRepository;
-    private final MailboxRepository mailboxRepository;
+    private final AccountMailSettingsRepository accountMailSettingsRepository;
     private final PasswordLinkRepository passwordLinkRepository;
 
     @Inject
@@ -61,7 +61,7 @@ public class PasswordLinkService {
             AccountOrganisationQueries accountOrganisationQueries,
             AccountRepository accountRepository,
             ApiKeyRepository apiKeyRepository,
-            MailboxRepository mailboxRepository,
+            AccountMailSettingsRepository accountMailSettingsRepository,
             PasswordLinkRepository passwordLinkRepository) {
         this.databases = databases;
         this.accountService = accountService;
@@ -71,7 +71,7 @@ public class PasswordLinkService {
         this.accountOrganisationQueries = accountOrganisationQueries;
         this.accountRepository = accountRepository;
         this.apiKeyRepository = apiKeyRepository;
-        this.mailboxRepository = mailboxRepository;
+        this.accountMailSettingsRepository = accountMailSettingsRepository;
         this.passwordLinkRepository = passwordLinkRepository;
     }
 
@@ -104,7 +104,7 @@ public class PasswordLinkService {
     }
 
     private void send(Account account) {
-        mailboxRepository
+        accountMailSettingsRepository
                 .findOrNew(account.id())
                 .recipient()
                 .filter(to -> mail.refusal(to, "password").isEmpty())
@@ -173,7 +173,7 @@ public class PasswordLinkService {
     /** A helper's link also takes an account back from an intruder, so its other ways to sign in, its API keys and the access that it has given end. */
     private void handOver(Account account, String helper) {
         accountRepository.noteReset(account, helper, clock.millis());
-        AccountMailSettings box = mailboxRepository.findOrNew(account.id());
+        AccountMailSettings box = accountMailSettingsRepository.findOrNew(account.id());
         box.recipient()
                 .ifPresent(to -> mail.add(
                         account.organisationId(),

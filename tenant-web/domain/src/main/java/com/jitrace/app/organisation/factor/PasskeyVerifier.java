@@ -49,15 +49,18 @@ public class PasskeyVerifier {
     private final PasskeyRelyingParty site;
     private final SecretSealer secretSealer;
     private final Clock clock;
-    private final FactorRepository factorRepository;
+    private final SecondFactorRepository secondFactorRepository;
 
     @Inject
     PasskeyVerifier(
-            PasskeyRelyingParty site, SecretSealer secretSealer, Clock clock, FactorRepository factorRepository) {
+            PasskeyRelyingParty site,
+            SecretSealer secretSealer,
+            Clock clock,
+            SecondFactorRepository secondFactorRepository) {
         this.site = site;
         this.secretSealer = secretSealer;
         this.clock = clock;
-        this.factorRepository = factorRepository;
+        this.secondFactorRepository = secondFactorRepository;
     }
 
     public PasskeyRelyingParty site() {
@@ -98,7 +101,7 @@ public class PasskeyVerifier {
     Optional<SecondFactor> use(String answer) {
         return checked(answer, () -> Library.CHECKS.parseAuthenticationResponseJSON(answer))
                 .flatMap(data -> Optional.ofNullable(data.getCredentialId())
-                        .flatMap(bytes -> factorRepository.lock(id(bytes)))
+                        .flatMap(bytes -> secondFactorRepository.lock(id(bytes)))
                         .filter(found -> found.kind() == SecondFactor.Kind.PASSKEY
                                 && checked(answer, () -> verify(data, found)).orElse(false)));
     }

@@ -17,25 +17,25 @@ class RecoveryCodes {
     private static final int LENGTH = 16;
     private static final String SIGNS = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
 
-    private final FactorRepository factorRepository;
+    private final SecondFactorRepository secondFactorRepository;
 
     @Inject
-    RecoveryCodes(FactorRepository factorRepository) {
-        this.factorRepository = factorRepository;
+    RecoveryCodes(SecondFactorRepository secondFactorRepository) {
+        this.secondFactorRepository = secondFactorRepository;
     }
 
     /** Replaces the account's codes and returns the new ones. */
     List<String> renew(String accountId, RandomGenerator random) {
-        factorRepository.ofAccount(accountId).stream()
+        secondFactorRepository.ofAccount(accountId).stream()
                 .filter(one -> one.kind() == SecondFactor.Kind.RECOVERY)
-                .forEach(factorRepository::delete);
+                .forEach(secondFactorRepository::delete);
         List<String> codes = Stream.generate(() -> random.ints(LENGTH, 0, SIGNS.length())
                         .mapToObj(at -> SIGNS.substring(at, at + 1))
                         .collect(Collectors.joining())
                         .replaceAll("(.{4})(?=.)", "$1-"))
                 .limit(COUNT)
                 .toList();
-        codes.forEach(code -> factorRepository.insert(
+        codes.forEach(code -> secondFactorRepository.insert(
                 new SecondFactor(RecoveryCodes.id(accountId, code), accountId, SecondFactor.Kind.RECOVERY, "", "")));
         return codes;
     }

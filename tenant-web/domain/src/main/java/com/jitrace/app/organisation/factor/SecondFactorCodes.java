@@ -19,7 +19,7 @@ class SecondFactorCodes {
     private final SecretSealer secretSealer;
     private final SignInThrottle signInThrottle;
     private final RandomGenerator random;
-    private final FactorRepository factorRepository;
+    private final SecondFactorRepository secondFactorRepository;
     private final RecoveryCodes recoveryCodes;
 
     @Inject
@@ -28,13 +28,13 @@ class SecondFactorCodes {
             SecretSealer secretSealer,
             SignInThrottle signInThrottle,
             RandomGenerator random,
-            FactorRepository factorRepository,
+            SecondFactorRepository secondFactorRepository,
             RecoveryCodes recoveryCodes) {
         this.unitOfWork = unitOfWork;
         this.secretSealer = secretSealer;
         this.signInThrottle = signInThrottle;
         this.random = random;
-        this.factorRepository = factorRepository;
+        this.secondFactorRepository = secondFactorRepository;
         this.recoveryCodes = recoveryCodes;
     }
 
@@ -74,7 +74,7 @@ class SecondFactorCodes {
     /** The signed-in person's factor that has this code, which then counts no more; call {@link #takeTry} first. */
     Optional<SecondFactor> use(String typed) {
         String own = unitOfWork.user().accountId();
-        Optional<SecondFactor> shown = unitOfWork.inControlDatabase(() -> factorRepository.ofAccount(own).stream()
+        Optional<SecondFactor> shown = unitOfWork.inControlDatabase(() -> secondFactorRepository.ofAccount(own).stream()
                 .filter(one -> use(one, RecoveryCodes.tidy(typed)))
                 .findFirst());
         shown.ifPresent(one -> signInThrottle.forgive(triesName(), ""));
@@ -88,7 +88,7 @@ class SecondFactorCodes {
     private boolean use(SecondFactor factor, String code) {
         if (factor.kind() == SecondFactor.Kind.RECOVERY
                 && factor.id().equals(RecoveryCodes.id(factor.accountId(), code))) {
-            factorRepository.delete(factor);
+            secondFactorRepository.delete(factor);
             return true;
         }
         return factor.kind() == SecondFactor.Kind.APP

@@ -2,8 +2,8 @@ package com.jitrace.app.organisation.factor;
 
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.session.FactorRequiredException;
 import com.jitrace.app.organisation.session.RequestOrigin;
+import com.jitrace.app.organisation.session.SecondFactorRequiredException;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -29,8 +29,8 @@ public class SecondFactorService {
     private final SessionAssuranceService sessionAssuranceService;
     private final SecurityLog log;
     private final SecondFactorCodes secondFactorCodes;
-    private final FactorPolicyQueries factorPolicyQueries;
-    private final FactorRepository factorRepository;
+    private final SecondFactorPolicyQueries secondFactorPolicyQueries;
+    private final SecondFactorRepository secondFactorRepository;
 
     @Inject
     SecondFactorService(
@@ -39,20 +39,20 @@ public class SecondFactorService {
             SessionAssuranceService sessionAssuranceService,
             SecurityLog log,
             SecondFactorCodes secondFactorCodes,
-            FactorPolicyQueries factorPolicyQueries,
-            FactorRepository factorRepository) {
+            SecondFactorPolicyQueries secondFactorPolicyQueries,
+            SecondFactorRepository secondFactorRepository) {
         this.unitOfWork = unitOfWork;
         this.passkeyVerifier = passkeyVerifier;
         this.sessionAssuranceService = sessionAssuranceService;
         this.log = log;
         this.secondFactorCodes = secondFactorCodes;
-        this.factorPolicyQueries = factorPolicyQueries;
-        this.factorRepository = factorRepository;
+        this.secondFactorPolicyQueries = secondFactorPolicyQueries;
+        this.secondFactorRepository = secondFactorRepository;
     }
 
     public List<SecondFactor> own() {
         return unitOfWork.inControlDatabase(
-                () -> factorRepository.ofAccount(unitOfWork.user().accountId()));
+                () -> secondFactorRepository.ofAccount(unitOfWork.user().accountId()));
     }
 
     /** Passkeys and apps. */
@@ -87,13 +87,13 @@ public class SecondFactorService {
             return new NotChanged("factors.label-bad");
         }
         return change(all -> {
-            if (factorRepository.find(factor.id()).isPresent()) {
+            if (secondFactorRepository.find(factor.id()).isPresent()) {
                 return new NotChanged("factors.known");
             }
             if (devices(all).size() >= DEVICES_MAX) {
                 return new NotChanged("factors.too-many");
             }
-            factorRepository.insert(factor);
+            secondFactorRepository.insert(factor);
             unitOfWork.afterCommit(() ->
                     sessionAssuranceService.confirm(RequestOrigin.current().session()));
             return changed(
@@ -112,10 +112,10 @@ public class SecondFactorService {
             if (found.isEmpty()) {
                 return new NotChanged("factors.unknown");
             }
-            if (last && factorPolicyQueries.isRequired(unitOfWork.user())) {
+            if (last && secondFactorPolicyQueries.isRequired(unitOfWork.user())) {
                 return new NotChanged("factors.last");
             }
-            (last ? all : List.of(found.get())).forEach(factorRepository::delete);
+            (last ? all : List.of(found.get())).forEach(secondFactorRepository::delete);
             return changed(SecurityEvent.Kind.FACTOR_REMOVED, found.get().label(), List.of());
         });
     }
@@ -139,12 +139,12 @@ public class SecondFactorService {
             return new NotChanged("provider.decides");
         }
         if (level != SessionAssuranceService.Level.FULL && level != SessionAssuranceService.Level.MUST_ADD) {
-            throw new FactorRequiredException();
+            throw new SecondFactorRequiredException();
         }
         return isSignInTooOld()
                 ? new NotChanged("factors.sign-in-again")
-                : unitOfWork.inControlDatabase(() ->
-                        work.apply(factorRepository.ofAccount(unitOfWork.user().accountId())));
+                : unitOfWork.inControlDatabase(() -> work.apply(
+                        secondFactorRepository.ofAccount(unitOfWork.user().accountId())));
     }
 
     private Change changed(SecurityEvent.Kind kind, String subject, List<String> recoveryCodes) {

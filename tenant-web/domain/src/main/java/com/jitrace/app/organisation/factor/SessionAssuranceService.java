@@ -38,18 +38,18 @@ public class SessionAssuranceService {
     private final Databases databases;
     private final Clock clock;
     private final UserSessionRepository userSessionRepository;
-    private final FactorPolicyQueries factorPolicyQueries;
+    private final SecondFactorPolicyQueries secondFactorPolicyQueries;
 
     @Inject
     SessionAssuranceService(
             Databases databases,
             Clock clock,
             UserSessionRepository userSessionRepository,
-            FactorPolicyQueries factorPolicyQueries) {
+            SecondFactorPolicyQueries secondFactorPolicyQueries) {
         this.databases = databases;
         this.clock = clock;
         this.userSessionRepository = userSessionRepository;
-        this.factorPolicyQueries = factorPolicyQueries;
+        this.secondFactorPolicyQueries = secondFactorPolicyQueries;
     }
 
     /** At most two seconds old. */
@@ -59,7 +59,7 @@ public class SessionAssuranceService {
 
     Level read(String sessionHash) {
         return databases
-                .inControlTransaction(() -> factorPolicyQueries.standingOf(sessionHash))
+                .inControlTransaction(() -> secondFactorPolicyQueries.standingOf(sessionHash))
                 .map(standing -> standing.federated()
                         ? Level.FEDERATED
                         : level(standing.hasFactor(), standing.requiresFactor(), standing.confirmedAt()))

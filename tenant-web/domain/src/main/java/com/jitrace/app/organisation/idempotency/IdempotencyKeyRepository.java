@@ -22,7 +22,7 @@ class IdempotencyKeyRepository {
         this.session = session;
     }
 
-    Optional<Row> find(KeyedRequest request) {
+    Optional<Row> find(IdempotentRequest request) {
         return Sql.of("SELECT * FROM idempotency WHERE ?", is(request))
                 .list(
                         session,
@@ -43,7 +43,7 @@ class IdempotencyKeyRepository {
     }
 
     /** Throws {@link ConstraintViolationException} when the key is there. */
-    void insert(KeyedRequest request, long now, Optional<StoredIdempotentAnswer> answer) {
+    void insert(IdempotentRequest request, long now, Optional<StoredIdempotentAnswer> answer) {
         Sql.of(
                         "INSERT INTO idempotency SET account_id = ?, idem_key = ?, request_hash = ?, created_at = ?, ?",
                         request.accountId(),
@@ -54,15 +54,15 @@ class IdempotencyKeyRepository {
                 .execute(session);
     }
 
-    void update(KeyedRequest request, StoredIdempotentAnswer answer) {
+    void update(IdempotentRequest request, StoredIdempotentAnswer answer) {
         Sql.of("UPDATE idempotency SET ? WHERE ?", columns(answer), is(request)).execute(session);
     }
 
-    void deleteUnanswered(KeyedRequest request) {
+    void deleteUnanswered(IdempotentRequest request) {
         Sql.of("DELETE FROM idempotency WHERE ? AND status = 0", is(request)).execute(session);
     }
 
-    private static Sql is(KeyedRequest request) {
+    private static Sql is(IdempotentRequest request) {
         return Sql.of("account_id = ? AND idem_key = ?", request.accountId(), request.key());
     }
 

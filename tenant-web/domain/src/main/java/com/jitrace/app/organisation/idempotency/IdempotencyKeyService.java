@@ -34,7 +34,7 @@ public class IdempotencyKeyService {
     }
 
     /** The state of the key; for an unused one, an attempt begins on this thread. */
-    public IdempotencyKeyState open(KeyedRequest request) {
+    public IdempotencyKeyState open(IdempotentRequest request) {
         return open(request, true);
     }
 
@@ -42,16 +42,16 @@ public class IdempotencyKeyService {
      * The same without a query, for frequent work that has no effect outside its transaction. A key that is stored already then counts as unused,
      * until the table refuses it or the work asks {@link IdempotentAttempt#isRepeat}.
      */
-    public IdempotencyKeyState openUnread(KeyedRequest request) {
+    public IdempotencyKeyState openUnread(IdempotentRequest request) {
         return open(request, false);
     }
 
     /** What is stored under the key of an attempt that was overtaken. */
-    public IdempotencyKeyState stored(KeyedRequest request) {
+    public IdempotencyKeyState stored(IdempotentRequest request) {
         return find(request).orElseGet(IdempotencyKeyState.InProgress::new);
     }
 
-    private IdempotencyKeyState open(KeyedRequest request, boolean lookUp) {
+    private IdempotencyKeyState open(IdempotentRequest request, boolean lookUp) {
 
         List<String> id = List.of(request.accountId(), request.key());
         String runningHash = running.putIfAbsent(id, request.hash());
@@ -71,13 +71,13 @@ public class IdempotencyKeyService {
         }
     }
 
-    private Optional<IdempotencyKeyState> find(KeyedRequest request) {
+    private Optional<IdempotencyKeyState> find(IdempotentRequest request) {
         return databases
                 .readOnly(request.organisation(), () -> idempotencyKeyRepository.find(request))
                 .map(row -> state(request, row));
     }
 
-    private IdempotencyKeyState state(KeyedRequest request, IdempotencyKeyRepository.Row row) {
+    private IdempotencyKeyState state(IdempotentRequest request, IdempotencyKeyRepository.Row row) {
         if (!row.hash().equals(request.hash())) {
             return new IdempotencyKeyState.Conflict();
         } else if (row.answer().isPresent()) {

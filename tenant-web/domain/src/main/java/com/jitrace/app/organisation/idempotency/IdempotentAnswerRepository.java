@@ -31,7 +31,7 @@ public class IdempotentAnswerRepository {
     }
 
     private static List<Object> row(IdempotentAttempt attempt, StoredIdempotentAnswer answer) {
-        KeyedRequest request = attempt.request();
+        IdempotentRequest request = attempt.request();
         return List.of(
                 request.accountId(),
                 request.key(),

@@ -17,7 +17,7 @@ public final class IdempotentAttempt implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(IdempotentAttempt.class.getName());
 
     private final Databases databases;
-    private final KeyedRequest request;
+    private final IdempotentRequest request;
     private final Clock clock;
     private final Runnable onClose;
     private final DeferredCommit commit;
@@ -29,7 +29,7 @@ public final class IdempotentAttempt implements AutoCloseable {
     IdempotentAttempt(
             IdempotencyKeyRepository idempotencyKeyRepository,
             Databases databases,
-            KeyedRequest request,
+            IdempotentRequest request,
             Clock clock,
             boolean lookedUp,
             Runnable onClose) {
@@ -83,7 +83,7 @@ public final class IdempotentAttempt implements AutoCloseable {
         return commit.hasNoChanges();
     }
 
-    KeyedRequest request() {
+    IdempotentRequest request() {
         return request;
     }
 

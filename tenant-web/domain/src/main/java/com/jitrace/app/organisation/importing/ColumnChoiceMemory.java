@@ -21,12 +21,12 @@ class ColumnChoiceMemory {
     record ChosenTable(ImportTable table, ColumnChoices choices) {}
 
     private final UnitOfWork unitOfWork;
-    private final FileLayoutRepository layouts;
+    private final ColumnChoiceRepository columnChoiceRepository;
 
     @Inject
-    ColumnChoiceMemory(UnitOfWork unitOfWork, FileLayoutRepository layouts) {
+    ColumnChoiceMemory(UnitOfWork unitOfWork, ColumnChoiceRepository columnChoiceRepository) {
         this.unitOfWork = unitOfWork;
-        this.layouts = layouts;
+        this.columnChoiceRepository = columnChoiceRepository;
     }
 
     ChosenTable forPerson(Importer importer, ImportOptions options, ImportTable table) {
@@ -48,14 +48,14 @@ class ColumnChoiceMemory {
     void remember(Importer importer, ImportOptions options, ImportTable table, ColumnChoices choices) {
         if (!choices.equals(ColumnChoices.NONE)) {
             unitOfWork.inTransaction(() -> {
-                layouts.store(layout(importer, options, table), choices, unitOfWork.now());
+                columnChoiceRepository.store(layout(importer, options, table), choices, unitOfWork.now());
                 return choices;
             });
         }
     }
 
     private ColumnChoices find(Importer importer, ImportOptions options, ImportTable table) {
-        return unitOfWork.readOnly(() -> layouts.find(layout(importer, options, table)));
+        return unitOfWork.readOnly(() -> columnChoiceRepository.find(layout(importer, options, table)));
     }
 
     private static ImportTable noted(ImportTable table, ColumnChoices earlier) {

@@ -16,19 +16,23 @@ public class Keyring {
     private final KeyEncryptionKey kek;
     private final Clock clock;
     private final RandomGenerator random;
-    private final KeyRepository keyRepository;
+    private final OrganisationKeyRepository organisationKeyRepository;
 
     @Inject
-    Keyring(KeyEncryptionKey kek, Clock clock, RandomGenerator random, KeyRepository keyRepository) {
+    Keyring(
+            KeyEncryptionKey kek,
+            Clock clock,
+            RandomGenerator random,
+            OrganisationKeyRepository organisationKeyRepository) {
         this.kek = kek;
         this.clock = clock;
         this.random = random;
-        this.keyRepository = keyRepository;
+        this.organisationKeyRepository = organisationKeyRepository;
     }
 
     /** The party's signing key; the first call creates it. */
     public PartyKey partyKey(OrganisationId organisation, String partyId, OrganisationId tenant) {
-        return keyRepository
+        return organisationKeyRepository
                 .findPartyKey(partyId)
                 .orElseGet(() -> takeOver(
                         organisation,
@@ -41,7 +45,7 @@ public class Keyring {
     /** Stores the key of a party that is on the chain already; repeatable. */
     public PartyKey takeOver(
             OrganisationId organisation, String partyId, OrganisationId tenant, String keyId, byte[] seed) {
-        Optional<PartyKey> found = keyRepository.findPartyKey(partyId);
+        Optional<PartyKey> found = organisationKeyRepository.findPartyKey(partyId);
         if (found.isPresent()) {
             return found.get();
         }
@@ -53,7 +57,7 @@ public class Keyring {
                 KeyWrapper.wrap(
                         organisationKey(organisation), seed, organisation.value(), "party seed", partyId, random),
                 clock.millis());
-        keyRepository.insert(added);
+        organisationKeyRepository.insert(added);
         return added;
     }
 
@@ -97,28 +101,30 @@ public class Keyring {
 
     /** Wraps the organisation's key, if it has one, with the present key-encryption key. */
     void rewrap(OrganisationId organisation, KeyEncryptionKey previous) {
-        Optional<OrganisationKey> found = keyRepository.findOrganisationKey(OrganisationKey.ONLY);
+        Optional<OrganisationKey> found = organisationKeyRepository.findOrganisationKey(OrganisationKey.ONLY);
         if (found.isPresent()) {
             byte[] key = KeyWrapper.unwrapWithEither(
                     previous.bytes(), kek.bytes(), found.get().wrapped(), organisation.value(), "organisation key", "");
-            keyRepository.setWrappedKey(
+            organisationKeyRepository.setWrappedKey(
                     KeyWrapper.wrap(kek.bytes(), key, organisation.value(), "organisation key", "", random));
         }
     }
 
     /** False if the organisation has no key yet; throws if its key does not open. */
     boolean opens(OrganisationId organisation) {
-        return keyRepository.findOrganisationKey(OrganisationKey.ONLY).isPresent()
+        return organisationKeyRepository
+                        .findOrganisationKey(OrganisationKey.ONLY)
+                        .isPresent()
                 && organisationKey(organisation).length == KEY_BYTES;
     }
 
     private byte[] organisationKey(OrganisationId organisation) {
-        Optional<OrganisationKey> found = keyRepository.findOrganisationKey(OrganisationKey.ONLY);
+        Optional<OrganisationKey> found = organisationKeyRepository.findOrganisationKey(OrganisationKey.ONLY);
         if (found.isPresent()) {
             return KeyWrapper.unwrap(kek.bytes(), found.get().wrapped(), organisation.value(), "organisation key", "");
         }
         byte[] key = random();
-        keyRepository.insert(new OrganisationKey(
+        organisationKeyRepository.insert(new OrganisationKey(
                 KeyWrapper.wrap(kek.bytes(), key, organisation.value(), "organisation key", "", random),
                 clock.millis()));
         return key;

@@ -1,8 +1,8 @@
 package com.jitrace.app.organisation.notification;
 
 import com.jitrace.app.organisation.account.AccountMailSettings;
+import com.jitrace.app.organisation.account.AccountMailSettingsRepository;
 import com.jitrace.app.organisation.account.AccountService;
-import com.jitrace.app.organisation.account.MailboxRepository;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.mail.MailContent;
 import com.jitrace.app.organisation.mail.MailQueue;
@@ -25,7 +25,7 @@ public class NotificationMailTask implements ScheduledTask {
     private final Databases databases;
     private final AccountService accountService;
     private final MailQueue mail;
-    private final MailboxRepository mailboxRepository;
+    private final AccountMailSettingsRepository accountMailSettingsRepository;
     private final NotificationRepository notificationRepository;
 
     @Inject
@@ -33,12 +33,12 @@ public class NotificationMailTask implements ScheduledTask {
             Databases databases,
             AccountService accountService,
             MailQueue mail,
-            MailboxRepository mailboxRepository,
+            AccountMailSettingsRepository accountMailSettingsRepository,
             NotificationRepository notificationRepository) {
         this.databases = databases;
         this.accountService = accountService;
         this.mail = mail;
-        this.mailboxRepository = mailboxRepository;
+        this.accountMailSettingsRepository = accountMailSettingsRepository;
         this.notificationRepository = notificationRepository;
     }
 
@@ -71,7 +71,7 @@ public class NotificationMailTask implements ScheduledTask {
     }
 
     private void add(OrganisationId organisation, Notification one, String reader) {
-        AccountMailSettings box = mailboxRepository.findOrNew(reader);
+        AccountMailSettings box = accountMailSettingsRepository.findOrNew(reader);
         AccountMailSettings.Pace pace = box.pace(one.topic());
         box.recipient().filter(to -> pace != AccountMailSettings.Pace.NEVER).ifPresent(to -> {
             Texts texts = Texts.in(to.language());

@@ -24,7 +24,7 @@ public record RequestOrigin(String address, String session, boolean factorDue, S
     /** Call it before a step that an open browser alone must not be enough for. API keys and jobs pass. */
     public static void requireRecentFactor() {
         if (current().factorDue()) {
-            throw new FactorRequiredException();
+            throw new SecondFactorRequiredException();
         }
     }
 

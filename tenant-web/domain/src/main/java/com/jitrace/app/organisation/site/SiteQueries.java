@@ -27,18 +27,18 @@ public class SiteQueries {
     private final Databases databases;
     private final PartnershipService partnershipService;
     private final SiteRepository siteRepository;
-    private final ConsoleZoneRepository consoleZoneRepository;
+    private final TimeZoneSettingRepository timeZoneSettingRepository;
 
     @Inject
     SiteQueries(
             Databases databases,
             PartnershipService partnershipService,
             SiteRepository siteRepository,
-            ConsoleZoneRepository consoleZoneRepository) {
+            TimeZoneSettingRepository timeZoneSettingRepository) {
         this.databases = databases;
         this.partnershipService = partnershipService;
         this.siteRepository = siteRepository;
-        this.consoleZoneRepository = consoleZoneRepository;
+        this.timeZoneSettingRepository = timeZoneSettingRepository;
     }
 
     /** Its own sites and, for a brand, the shops of its partners; by name. */
@@ -128,6 +128,6 @@ public class SiteQueries {
 
     /** The time zone of the organisation whose database is open. */
     public ZoneId zone() {
-        return consoleZoneRepository.find().orElse(ZoneId.of("UTC"));
+        return timeZoneSettingRepository.find().orElse(ZoneId.of("UTC"));
     }
 }

@@ -26,7 +26,7 @@ public class SiteService {
     private final SiteQueries siteQueries;
     private final PartnerLookup partnerLookup;
     private final EventPublisher eventPublisher;
-    private final ConsoleZoneRepository consoleZoneRepository;
+    private final TimeZoneSettingRepository timeZoneSettingRepository;
     private final SiteRepository siteRepository;
 
     @Inject
@@ -35,13 +35,13 @@ public class SiteService {
             SiteQueries siteQueries,
             PartnerLookup partnerLookup,
             EventPublisher eventPublisher,
-            ConsoleZoneRepository consoleZoneRepository,
+            TimeZoneSettingRepository timeZoneSettingRepository,
             SiteRepository siteRepository) {
         this.unitOfWork = unitOfWork;
         this.siteQueries = siteQueries;
         this.partnerLookup = partnerLookup;
         this.eventPublisher = eventPublisher;
-        this.consoleZoneRepository = consoleZoneRepository;
+        this.timeZoneSettingRepository = timeZoneSettingRepository;
         this.siteRepository = siteRepository;
     }
 
@@ -74,7 +74,7 @@ public class SiteService {
         PartnerDirectory known = partnerLookup.directory(unitOfWork.user().organisation());
         return unitOfWork.inTransaction(() -> run.whole(() -> {
             // two uploads of one file take turns, so that the second finds the sites of the first
-            consoleZoneRepository.lock();
+            timeZoneSettingRepository.lock();
             SiteChanges changes = draft(known);
             forms.accept(changes);
             SaveResult outcome = changes.outcome();
@@ -90,7 +90,7 @@ public class SiteService {
         changed.stream()
                 .filter(site -> site.party().isEmpty())
                 .findFirst()
-                .ifPresent(own -> consoleZoneRepository.setIfUnset(TimeZones.of(own.region())));
+                .ifPresent(own -> timeZoneSettingRepository.setIfUnset(TimeZones.of(own.region())));
         eventPublisher.publish(new SitesChangedEvent(unitOfWork.newId(), changed.size()));
     }
 
@@ -114,7 +114,7 @@ public class SiteService {
     public boolean chooseZone(String zone) {
         return ZoneId.getAvailableZoneIds().contains(zone)
                 && unitOfWork.inTransaction(() -> {
-                    consoleZoneRepository.store(zone);
+                    timeZoneSettingRepository.store(zone);
                     return true;
                 });
     }

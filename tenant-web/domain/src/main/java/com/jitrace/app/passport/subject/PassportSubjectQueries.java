@@ -2,7 +2,7 @@ package com.jitrace.app.passport.subject;
 
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.CertificationQueries;
+import com.jitrace.app.sync.readmodel.ChainRecordStatusQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -24,7 +24,7 @@ class PassportSubjectQueries {
         return Sql.of(
                         "SELECT p.id, p.name FROM product p WHERE p.gtin = ? AND ?",
                         gtin,
-                        CertificationQueries.hasProduct(Sql.of("p.id")))
+                        ChainRecordStatusQueries.hasProduct(Sql.of("p.id")))
                 .list(
                         session,
                         row -> new PassportSubject(

@@ -8,7 +8,7 @@ import com.jitrace.app.passport.subject.PassportGranularity;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.sync.document.CanonicalValueJson;
 import com.jitrace.app.sync.document.DocumentRepository;
-import com.jitrace.app.sync.readmodel.CertificationQueries;
+import com.jitrace.app.sync.readmodel.ChainRecordStatusQueries;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -33,11 +33,11 @@ public class PassportVersionRepository {
     public static final int HISTORY_ROWS_MAX = 50;
 
     private static final int SCHEMAS_CACHED_MAX = 50;
-    private static final Sql FINAL = CertificationQueries.hasLot(Sql.of("v.anchor"));
+    private static final Sql FINAL = ChainRecordStatusQueries.hasLot(Sql.of("v.anchor"));
     private static final Sql NOT_REFUSED =
             Sql.of("EXISTS (SELECT 1 FROM outbox o WHERE o.id = v.outbox_id AND o.state <> 'REFUSED')");
     private static final QueryCache.Query<Boolean> ANY =
-            new QueryCache.Query<>("passport_version", CertificationQueries.LOTS_TABLE);
+            new QueryCache.Query<>("passport_version", ChainRecordStatusQueries.LOTS_TABLE);
 
     /** One final version, by its time in milliseconds since 1970. */
     public record Revision(long writtenAt, PassportGranularity granularity) {}
@@ -176,7 +176,7 @@ public class PassportVersionRepository {
     private List<PassportVersion> read(Sql which, PassportAudience audience) {
         return Sql.of(
                         "SELECT v.subject, v.header, v.openings, v.anchor_index, v.anchor_size, v.anchor_path, ? AS anchor_leaf FROM passport_version v ?",
-                        CertificationQueries.leafOfLot(Sql.of("v.anchor")),
+                        ChainRecordStatusQueries.leafOfLot(Sql.of("v.anchor")),
                         which)
                 .list(
                         session,

@@ -3,7 +3,7 @@ package com.jitrace.app.passport.version;
 import com.jitrace.app.extension.DeclaredPassportCache;
 import com.jitrace.app.extension.PassportValues;
 import com.jitrace.app.organisation.tenancy.QueryCache;
-import com.jitrace.app.sync.readmodel.CertificationQueries;
+import com.jitrace.app.sync.readmodel.ChainRecordStatusQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class PublicPassportValues implements PassportValues {
     private static final QueryCache.Query<Map<String, String>> COMMON = new QueryCache.Query<>(
-            values -> 4 * values.toString().length(), "passport_version", CertificationQueries.LOTS_TABLE);
+            values -> 4 * values.toString().length(), "passport_version", ChainRecordStatusQueries.LOTS_TABLE);
 
     private final DeclaredPassportCache declaredPassportCache;
     private final PassportVersionRepository passportVersionRepository;

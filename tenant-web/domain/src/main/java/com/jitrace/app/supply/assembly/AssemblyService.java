@@ -66,7 +66,7 @@ public class AssemblyService {
     private final BenchMovementRecorder benchMovementRecorder;
     private final CountedStockValidator countedStockValidator;
     private final ReadModelQueries readModelQueries;
-    private final BenchStepRepository benchStepRepository;
+    private final AssemblyStepRepository assemblyStepRepository;
     private final BillOfMaterialRepository billOfMaterialRepository;
     private final BlockedPartFinder.Factory blockedPartsFactory;
     private final PartHoldRepository partHoldRepository;
@@ -80,7 +80,7 @@ public class AssemblyService {
             BenchMovementRecorder benchMovementRecorder,
             CountedStockValidator countedStockValidator,
             ReadModelQueries readModelQueries,
-            BenchStepRepository benchStepRepository,
+            AssemblyStepRepository assemblyStepRepository,
             BillOfMaterialRepository billOfMaterialRepository,
             BlockedPartFinder.Factory blockedPartsFactory,
             PartHoldRepository partHoldRepository,
@@ -91,7 +91,7 @@ public class AssemblyService {
         this.picker = picker;
         this.benchMovementRecorder = benchMovementRecorder;
         this.countedStockValidator = countedStockValidator;
-        this.benchStepRepository = benchStepRepository;
+        this.assemblyStepRepository = assemblyStepRepository;
         this.billOfMaterialRepository = billOfMaterialRepository;
         this.blockedPartsFactory = blockedPartsFactory;
         this.partHoldRepository = partHoldRepository;
@@ -281,7 +281,7 @@ public class AssemblyService {
     private Runnable step(AssemblyBenchStep.Kind kind, String words, List<AssemblySnapshot.Piece> items) {
         AssemblyBenchStep step =
                 new AssemblyBenchStep(kind, words.strip(), unitOfWork.user().displayName(), unitOfWork.now());
-        return () -> items.forEach(item -> benchStepRepository.insert(step, item));
+        return () -> items.forEach(item -> assemblyStepRepository.insert(step, item));
     }
 
     private static AssemblyRecorder.Work work(AssemblySnapshot bench, Runnable alongside) {

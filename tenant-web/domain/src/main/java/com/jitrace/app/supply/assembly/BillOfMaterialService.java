@@ -2,8 +2,8 @@ package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductRepository;
-import com.jitrace.app.goods.lot.MaterialRepository;
 import com.jitrace.app.goods.lot.MaterialUnit;
+import com.jitrace.app.goods.lot.MaterialUnitRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -36,7 +36,7 @@ public class BillOfMaterialService {
     private final Clock clock;
     private final IdGenerator idGenerator;
     private final ProductRepository productRepository;
-    private final MaterialRepository materialRepository;
+    private final MaterialUnitRepository materialUnitRepository;
     private final BillOfMaterialRepository billOfMaterialRepository;
 
     @Inject
@@ -46,7 +46,7 @@ public class BillOfMaterialService {
             Clock clock,
             IdGenerator idGenerator,
             ProductRepository productRepository,
-            MaterialRepository materialRepository,
+            MaterialUnitRepository materialUnitRepository,
             BillOfMaterialRepository billOfMaterialRepository) {
         this.databases = databases;
 
@@ -54,7 +54,7 @@ public class BillOfMaterialService {
         this.clock = clock;
         this.idGenerator = idGenerator;
         this.productRepository = productRepository;
-        this.materialRepository = materialRepository;
+        this.materialUnitRepository = materialUnitRepository;
         this.billOfMaterialRepository = billOfMaterialRepository;
     }
 
@@ -73,7 +73,7 @@ public class BillOfMaterialService {
     /** The unit in which the lines of this part number count. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public MaterialUnit unit(String part) {
-        return databases.readOnly(user.required().organisation(), () -> materialRepository.ofProduct(part));
+        return databases.readOnly(user.required().organisation(), () -> materialUnitRepository.ofProduct(part));
     }
 
     /** Every version of a product's bill, newest first. */

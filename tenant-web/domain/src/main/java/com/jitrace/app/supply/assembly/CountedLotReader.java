@@ -3,8 +3,8 @@ package com.jitrace.app.supply.assembly;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.lot.MaterialRepository;
 import com.jitrace.app.goods.lot.MaterialUnit;
+import com.jitrace.app.goods.lot.MaterialUnitRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
@@ -45,7 +45,7 @@ public class CountedLotReader {
     private final OrganisationDirectory organisationDirectory;
     private final LotRepository lotRepository;
     private final ProductRepository productRepository;
-    private final MaterialRepository materialRepository;
+    private final MaterialUnitRepository materialUnitRepository;
     private final PartQueries partQueries;
 
     @Inject
@@ -54,13 +54,13 @@ public class CountedLotReader {
             OrganisationDirectory organisationDirectory,
             LotRepository lotRepository,
             ProductRepository productRepository,
-            MaterialRepository materialRepository,
+            MaterialUnitRepository materialUnitRepository,
             PartQueries partQueries) {
         this.unitOfWork = unitOfWork;
         this.organisationDirectory = organisationDirectory;
         this.lotRepository = lotRepository;
         this.productRepository = productRepository;
-        this.materialRepository = materialRepository;
+        this.materialUnitRepository = materialUnitRepository;
         this.partQueries = partQueries;
     }
 
@@ -95,7 +95,7 @@ public class CountedLotReader {
                         .lot(AsciiColumn.searchValue(lot))
                         .map(CertifiedLot::productId)
                         .orElse(""),
-                count(materialRepository.ofLot(lot), some.quantity(), some.typed()),
+                count(materialUnitRepository.ofLot(lot), some.quantity(), some.typed()),
                 there.applyAsLong(AsciiColumn.searchValue(lot)));
     }
 
@@ -125,7 +125,7 @@ public class CountedLotReader {
                 own.map(ProductionLot::label).orElse(""),
                 own.map(ProductionLot::productId).orElse(""),
                 some.qty(),
-                materialRepository.ofLot(some.lot()),
+                materialUnitRepository.ofLot(some.lot()),
                 lot.map(ProductionLot::days).orElse(LotDates.NONE));
     }
 

@@ -3,8 +3,8 @@ package com.jitrace.app.supply.assembly;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.lot.MaterialRepository;
 import com.jitrace.app.goods.lot.MaterialUnit;
+import com.jitrace.app.goods.lot.MaterialUnitRepository;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
@@ -37,7 +37,7 @@ class CountedStockValidator {
     private final BenchMovementRecorder benchMovementRecorder;
     private final LotRepository lotRepository;
     private final ProductRepository productRepository;
-    private final MaterialRepository materialRepository;
+    private final MaterialUnitRepository materialRepository;
 
     @Inject
     CountedStockValidator(
@@ -47,7 +47,7 @@ class CountedStockValidator {
             BenchMovementRecorder benchMovementRecorder,
             LotRepository lotRepository,
             ProductRepository productRepository,
-            MaterialRepository materialRepository) {
+            MaterialUnitRepository materialRepository) {
         this.lotRepository = lotRepository;
         this.unitOfWork = unitOfWork;
 
@@ -93,7 +93,7 @@ class CountedStockValidator {
     private RecordingResult record(
             OrganisationId brand,
             AssemblyRecorder.Flow flow,
-            Function<MaterialRepository, MaterialUnit> unit,
+            Function<MaterialUnitRepository, MaterialUnit> unit,
             BiFunction<Party, AssemblyRecorder.Flow, RecordingResult> count) {
         if (flow.typed().isEmpty() && (flow.quantity() < 1 || flow.quantity() > ChainLimits.NUMBER_MAX)) {
             return refused("", "assembly.quantity");

@@ -31,7 +31,7 @@ public class UnfinishedAssemblyFinder implements UnfinishedGoods {
 
     private final ReadModelQueries readModelQueries;
     private final Clock clock;
-    private final BenchStepRepository benchStepRepository;
+    private final AssemblyStepRepository assemblyStepRepository;
     private final BillOfMaterialRepository billOfMaterialRepository;
     private final BlockedContentFinder.Factory blockedContentsFactory;
     private final BuiltInPartQueries builtInPartQueries;
@@ -40,13 +40,13 @@ public class UnfinishedAssemblyFinder implements UnfinishedGoods {
     UnfinishedAssemblyFinder(
             ReadModelQueries readModelQueries,
             Clock clock,
-            BenchStepRepository benchStepRepository,
+            AssemblyStepRepository assemblyStepRepository,
             BillOfMaterialRepository billOfMaterialRepository,
             BlockedContentFinder.Factory blockedContentsFactory,
             BuiltInPartQueries builtInPartQueries) {
         this.readModelQueries = readModelQueries;
         this.clock = clock;
-        this.benchStepRepository = benchStepRepository;
+        this.assemblyStepRepository = assemblyStepRepository;
         this.billOfMaterialRepository = billOfMaterialRepository;
         this.blockedContentsFactory = blockedContentsFactory;
         this.builtInPartQueries = builtInPartQueries;
@@ -90,12 +90,12 @@ public class UnfinishedAssemblyFinder implements UnfinishedGoods {
     }
 
     private Map<Integer, MovementBlockReason> ofMadeItems(String ref, ItemStateRun.Span items) {
-        List<BenchStepRepository.Made> made = benchStepRepository.madeItems(ref, items.first(), items.last());
+        List<AssemblyStepRepository.Made> made = assemblyStepRepository.madeItems(ref, items.first(), items.last());
         BitSet blocked = made.isEmpty()
                 ? new BitSet()
                 : blockedContentsFactory.create(readModelQueries).among(ref, items);
         Map<Integer, MovementBlockReason> found = new TreeMap<>();
-        for (BenchStepRepository.Made one : made) {
+        for (AssemblyStepRepository.Made one : made) {
             if (blocked.get(one.item())) {
                 found.put(one.item(), MovementBlockReason.BLOCKED_PARTS);
             } else if (!one.checked()) {

@@ -124,7 +124,7 @@ public record GateDecision(GateVerdictKind decision, List<GateRefusalReason> rea
     }
 
     /** A good part that a device put aside is not accepted yet, because it still lies among the bad ones. */
-    public GateDecision after(ScanRequest.Offline offline) {
+    public GateDecision after(GateScanInput.Offline offline) {
         return switch (offline) {
             case NOTHING -> this;
             case LET_IN -> afterAcceptingOffline();

@@ -36,7 +36,7 @@ public class ReceivingGate {
     @SuppressWarnings("NullAway.Init")
     protected ReceivingGate() {}
 
-    public ReceivingGate(String id, GateRequest wish, String openedBy, long openedAt) {
+    public ReceivingGate(String id, GateSettingsInput wish, String openedBy, long openedAt) {
         this.id = id;
         this.name = wish.name();
         this.region = wish.region();

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 @ApplicationScoped
 class SupplyItemLinker {
     private final UnitOfWork unitOfWork;
-    private final SuppliedOriginalReader suppliedOriginalReader;
+    private final SupplierItemReader supplierItemReader;
     private final StandInIssuer standInIssuer;
     private final PartHoldService partHoldService;
     private final EventPublisher eventPublisher;
@@ -34,7 +34,7 @@ class SupplyItemLinker {
     @Inject
     SupplyItemLinker(
             UnitOfWork unitOfWork,
-            SuppliedOriginalReader suppliedOriginalReader,
+            SupplierItemReader supplierItemReader,
             StandInIssuer standInIssuer,
             PartHoldService partHoldService,
             EventPublisher eventPublisher,
@@ -43,7 +43,7 @@ class SupplyItemLinker {
             SupplyShipmentRepository supplyShipmentRepository) {
         this.standInRegistrar = standInRegistrar;
         this.unitOfWork = unitOfWork;
-        this.suppliedOriginalReader = suppliedOriginalReader;
+        this.supplierItemReader = supplierItemReader;
         this.standInIssuer = standInIssuer;
         this.partHoldService = partHoldService;
         this.eventPublisher = eventPublisher;
@@ -55,7 +55,7 @@ class SupplyItemLinker {
     Optional<MovementRefusal> link(Party supplier, List<SuppliedItemMapping> all) {
         ItemSet again = all.stream()
                 .map(pairs -> unitOfWork.inDatabaseOf(
-                        suppliedOriginalReader.batch(pairs.ref()).brand(), () -> {
+                        supplierItemReader.batch(pairs.ref()).brand(), () -> {
                             supplyLinkQueries.add(supplier.id(), pairs);
                             return ItemSet.of(
                                     pairs.standInRef(), supplyLinkQueries.sentBackBefore(supplier.id(), pairs));
@@ -64,7 +64,7 @@ class SupplyItemLinker {
         return standInIssuer.draw(
                 supplier,
                 all.stream()
-                        .map(pairs -> suppliedOriginalReader.labels(supplier.tenant(), pairs))
+                        .map(pairs -> supplierItemReader.labels(supplier.tenant(), pairs))
                         .toList(),
                 () -> partHoldService.holdFor(supplier.id(), again, StandardHoldReasons.SENT_BACK_BEFORE.stored()));
     }
@@ -79,7 +79,7 @@ class SupplyItemLinker {
     List<Long> register(SuppliedItemMapping pairs, PlaceInput where) {
         change(pairs, links -> links.markIssued(pairs));
         return standInRegistrar.register(
-                suppliedOriginalReader.batch(pairs.standInRef()), suppliedOriginalReader.data(pairs), where);
+                supplierItemReader.batch(pairs.standInRef()), supplierItemReader.data(pairs), where);
     }
 
     void unlink(Party supplier, SupplyShipmentRepository.SupplyLine line) {
@@ -93,7 +93,7 @@ class SupplyItemLinker {
     }
 
     private void change(SuppliedItemMapping pairs, Consumer<SupplyLinkQueries> change) {
-        unitOfWork.inDatabaseOf(suppliedOriginalReader.batch(pairs.ref()).brand(), () -> {
+        unitOfWork.inDatabaseOf(supplierItemReader.batch(pairs.ref()).brand(), () -> {
             change.accept(supplyLinkQueries);
             eventPublisher.publish(new SupplyLinksChangedEvent(unitOfWork.newId(), pairs.ref()));
             return true;

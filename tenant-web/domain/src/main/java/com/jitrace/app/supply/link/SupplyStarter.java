@@ -34,7 +34,7 @@ class SupplyStarter implements ManufacturerSupplyPort {
     private final UnitOfWork unitOfWork;
     private final SupplyPermissionService permissions;
     private final ApprovedSourceChecker approvedSourceChecker;
-    private final SuppliedOriginalReader suppliedOriginalReader;
+    private final SupplierItemReader supplierItemReader;
     private final AuthorisationChooser authorisationChooser;
     private final WorkRunner runner;
     private final SupplyShipmentRepository supplyShipmentRepository;
@@ -44,14 +44,14 @@ class SupplyStarter implements ManufacturerSupplyPort {
             UnitOfWork unitOfWork,
             SupplyPermissionService permissions,
             ApprovedSourceChecker approvedSourceChecker,
-            SuppliedOriginalReader suppliedOriginalReader,
+            SupplierItemReader supplierItemReader,
             AuthorisationChooser authorisationChooser,
             WorkRunner runner,
             SupplyShipmentRepository supplyShipmentRepository) {
         this.unitOfWork = unitOfWork;
         this.permissions = permissions;
         this.approvedSourceChecker = approvedSourceChecker;
-        this.suppliedOriginalReader = suppliedOriginalReader;
+        this.supplierItemReader = supplierItemReader;
         this.authorisationChooser = authorisationChooser;
         this.runner = runner;
         this.supplyShipmentRepository = supplyShipmentRepository;
@@ -72,7 +72,7 @@ class SupplyStarter implements ManufacturerSupplyPort {
         List<MovementRefusal> refusals = new ArrayList<>();
         items.stream()
                 .collect(Collectors.groupingBy(
-                        some -> suppliedOriginalReader.printedGtin(some.batch()), TreeMap::new, Collectors.toList()))
+                        some -> supplierItemReader.printedGtin(some.batch()), TreeMap::new, Collectors.toList()))
                 .forEach((gtin, some) -> approvedSourceChecker
                         .refusalInOwnTransaction(supplier, gtin, ItemListJoiner.count(some))
                         .or(() -> approvedSourceChecker
@@ -87,7 +87,7 @@ class SupplyStarter implements ManufacturerSupplyPort {
                                                 ItemListJoiner.count(some)))))
                         .ifPresent(refusals::add));
         items.stream()
-                .flatMap(some -> suppliedOriginalReader.held(some).stretches().stream())
+                .flatMap(some -> supplierItemReader.held(some).stretches().stream())
                 .map(some -> new MovementRefusal(
                         ItemRangeOrUnit.items(
                                         some.ref(),

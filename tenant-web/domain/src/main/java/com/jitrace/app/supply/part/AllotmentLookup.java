@@ -25,7 +25,7 @@ public class AllotmentLookup {
     private final CodeBatchRepository codeBatchRepository;
     private final PartnershipRepository partnershipRepository;
     private final PartAllotmentRepository partAllotmentRepository;
-    private final PartDrawRepository partDrawRepository;
+    private final SupplierCodeBatchRepository supplierCodeBatchRepository;
     private final OutboxRepository outboxRepository;
 
     @Inject
@@ -37,7 +37,7 @@ public class AllotmentLookup {
             CodeBatchRepository codeBatchRepository,
             PartnershipRepository partnershipRepository,
             PartAllotmentRepository partAllotmentRepository,
-            PartDrawRepository partDrawRepository,
+            SupplierCodeBatchRepository supplierCodeBatchRepository,
             OutboxRepository outboxRepository) {
         this.reserving = reserving;
 
@@ -47,7 +47,7 @@ public class AllotmentLookup {
         this.codeBatchRepository = codeBatchRepository;
         this.partnershipRepository = partnershipRepository;
         this.partAllotmentRepository = partAllotmentRepository;
-        this.partDrawRepository = partDrawRepository;
+        this.supplierCodeBatchRepository = supplierCodeBatchRepository;
         this.outboxRepository = outboxRepository;
     }
 
@@ -62,7 +62,7 @@ public class AllotmentLookup {
 
     /** Codes drawn from the allotment, without orders that were given up or refused by the chain. */
     long drawn(CodeAllotment allotment) {
-        return reserving.held(partDrawRepository.draws(allotment).stream()
+        return reserving.held(supplierCodeBatchRepository.draws(allotment).stream()
                 .map(SupplierCodeBatch::ref)
                 .toList());
     }
@@ -77,8 +77,8 @@ public class AllotmentLookup {
         reserving.alone();
     }
 
-    AllotmentService.Row row(CodeAllotment allotment) {
-        return new AllotmentService.Row(
+    CodeAllotmentService.Row row(CodeAllotment allotment) {
+        return new CodeAllotmentService.Row(
                 allotment.partyId(),
                 partnershipRepository.nameOf(allotment.partyId()).orElse(""),
                 allotment.productId(),

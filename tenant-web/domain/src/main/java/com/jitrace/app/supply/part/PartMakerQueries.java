@@ -27,7 +27,7 @@ public class PartMakerQueries {
 
     /** The party of the supplier for which the batch was drawn. */
     public Optional<String> drawerOf(String ref) {
-        return PartDrawRepository.drawerOf(Sql.of("?", Sql.ascii(ref))).texts(session).stream()
+        return SupplierCodeBatchRepository.drawerOf(Sql.of("?", Sql.ascii(ref))).texts(session).stream()
                 .findFirst();
     }
 

@@ -34,7 +34,7 @@ public class StandInIssuer {
     private final Outbox outbox;
     private final ProductRepository productRepository;
     private final CodeBatchRepository codeBatchRepository;
-    private final PartDrawRepository partDrawRepository;
+    private final SupplierCodeBatchRepository supplierCodeBatchRepository;
     private final BatchQueries batchQueries;
 
     @Inject
@@ -46,7 +46,7 @@ public class StandInIssuer {
             Outbox outbox,
             ProductRepository productRepository,
             CodeBatchRepository codeBatchRepository,
-            PartDrawRepository partDrawRepository,
+            SupplierCodeBatchRepository supplierCodeBatchRepository,
             BatchQueries batchQueries) {
         this.unitOfWork = unitOfWork;
         this.approvedSourceChecker = approvedSourceChecker;
@@ -56,7 +56,7 @@ public class StandInIssuer {
         this.outbox = outbox;
         this.productRepository = productRepository;
         this.codeBatchRepository = codeBatchRepository;
-        this.partDrawRepository = partDrawRepository;
+        this.supplierCodeBatchRepository = supplierCodeBatchRepository;
         this.batchQueries = batchQueries;
     }
 
@@ -75,7 +75,7 @@ public class StandInIssuer {
         try {
             return unitOfWork.inDatabaseOf(supplier.tenant(), () -> {
                 allotmentLookup.lock();
-                if (partDrawRepository.find(batches.getFirst().ref()).isEmpty()) {
+                if (supplierCodeBatchRepository.find(batches.getFirst().ref()).isEmpty()) {
                     batches.forEach(one -> draw(supplier, one, Optional.ofNullable(issuers.get(one.gtin()))));
                     alongside.run();
                 }
@@ -103,14 +103,14 @@ public class StandInIssuer {
                             List.of(new MovementRefusal("", fault.why().key())
                                     .withArguments(fault.why().arguments().toArray())));
                 });
-        partDrawRepository.insert(new SupplierCodeBatch(
+        supplierCodeBatchRepository.insert(new SupplierCodeBatch(
                         labels.ref(),
                         allotment.id(),
                         labels.texts().size(),
                         unitOfWork.user().accountId(),
                         unitOfWork.now())
                 .standingInFor(labels.gtin()));
-        partDrawRepository.flush();
+        supplierCodeBatchRepository.flush();
     }
 
     /** The rows of the manufacturer's outbox that issue these batches. */

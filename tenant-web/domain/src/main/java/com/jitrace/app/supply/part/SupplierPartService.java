@@ -65,7 +65,7 @@ public class SupplierPartService {
     private final SupplierAuthorisationChecker supplierAuthorisationChecker;
     private final ProductRepository productRepository;
     private final PartAllotmentRepository partAllotmentRepository;
-    private final PartDrawRepository partDrawRepository;
+    private final SupplierCodeBatchRepository supplierCodeBatchRepository;
     private final PartRepository partRepository;
 
     @Inject
@@ -76,7 +76,7 @@ public class SupplierPartService {
             SupplierAuthorisationChecker supplierAuthorisationChecker,
             ProductRepository productRepository,
             PartAllotmentRepository partAllotmentRepository,
-            PartDrawRepository partDrawRepository,
+            SupplierCodeBatchRepository supplierCodeBatchRepository,
             PartRepository partRepository) {
         this.unitOfWork = unitOfWork;
 
@@ -85,7 +85,7 @@ public class SupplierPartService {
         this.supplierAuthorisationChecker = supplierAuthorisationChecker;
         this.productRepository = productRepository;
         this.partAllotmentRepository = partAllotmentRepository;
-        this.partDrawRepository = partDrawRepository;
+        this.supplierCodeBatchRepository = supplierCodeBatchRepository;
         this.partRepository = partRepository;
     }
 
@@ -124,7 +124,7 @@ public class SupplierPartService {
                         .inDatabaseOf(
                                 party.tenant(),
                                 () -> partAllotmentRepository.ofParty(party.id()).stream()
-                                        .flatMap(allotment -> partDrawRepository.draws(allotment).stream()
+                                        .flatMap(allotment -> supplierCodeBatchRepository.draws(allotment).stream()
                                                 .filter(SupplierCodeBatch::isPrinted)
                                                 .map(draw -> allotmentLookup.batch(party, allotment, draw)))
                                         .toList())

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.purchasing;
 
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.supply.receiving.OrderBookingRepository;
+import com.jitrace.app.supply.receiving.PartOrderDeliveryRepository;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.LocalDate;
@@ -49,8 +49,8 @@ interface PartOrderRepository {
         return Sql.of(
                         ROWS,
                         partnerName,
-                        OrderBookingRepository.IS_IN,
-                        OrderBookingRepository.IS_IN,
+                        PartOrderDeliveryRepository.IS_IN,
+                        PartOrderDeliveryRepository.IS_IN,
                         wanted,
                         PartOrder.ROWS_MAX)
                 .list(session(), row -> read(row, today))

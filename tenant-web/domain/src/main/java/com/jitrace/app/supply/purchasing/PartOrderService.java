@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.part.AllotmentService;
+import com.jitrace.app.supply.part.CodeAllotmentService;
 import com.jitrace.app.supply.part.PartAllotmentRepository;
 import com.jitrace.app.supply.part.SupplierCustomerService;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -58,7 +58,7 @@ public class PartOrderService {
     public Outcome order(PartOrder.Key key, int pieces, LocalDate due) {
         if (key.number().isBlank() || key.number().length() > NUMBER_CHARACTERS_MAX) {
             return Outcome.NUMBER;
-        } else if (pieces < 1 || pieces > AllotmentService.CODES_MAX) {
+        } else if (pieces < 1 || pieces > CodeAllotmentService.CODES_MAX) {
             return Outcome.PIECES;
         } else if (!isAhead(due)) {
             return Outcome.DAY;

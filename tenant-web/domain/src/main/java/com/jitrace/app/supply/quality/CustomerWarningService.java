@@ -41,31 +41,31 @@ public class CustomerWarningService {
         return !unitOfWork.inTransaction(supplyLinkQueries::parties).isEmpty();
     }
 
-    public NoticeHandlingService.Outcome warn(String id, String words) {
+    public QualityNoticeHandlingService.Outcome warn(String id, String words) {
         return words.isBlank() || words.length() > FaultDescription.WORDS_CHARACTERS_MAX
-                ? new NoticeHandlingService.NotDone("quality.customer-words")
+                ? new QualityNoticeHandlingService.NotDone("quality.customer-words")
                 : tell(id, words.strip(), notice -> notice.endedAt() == 0, "quality.ended");
     }
 
-    public NoticeHandlingService.Outcome clear(String id) {
+    public QualityNoticeHandlingService.Outcome clear(String id) {
         return tell(id, "", QualityNotice::canBeCleared, "quality.not-clearable");
     }
 
-    private NoticeHandlingService.Outcome tell(
+    private QualityNoticeHandlingService.Outcome tell(
             String id, String words, Predicate<QualityNotice> allowed, String otherwise) {
-        NoticeHandlingService.Outcome outcome = unitOfWork.inTransaction(() -> qualityNoticeRepository
+        QualityNoticeHandlingService.Outcome outcome = unitOfWork.inTransaction(() -> qualityNoticeRepository
                 .handled(id)
-                .<NoticeHandlingService.Outcome>map(notice -> {
+                .<QualityNoticeHandlingService.Outcome>map(notice -> {
                     if (!allowed.test(notice)) {
-                        return new NoticeHandlingService.NotDone(otherwise);
+                        return new QualityNoticeHandlingService.NotDone(otherwise);
                     }
                     notice.tellCustomers(words);
                     eventPublisher.publish(new NoticeChangedEvent(
                             unitOfWork.newId(), id, notice.about(), NoticeChangedEvent.Change.CUSTOMERS_TOLD));
-                    return new NoticeHandlingService.Done(notice.state(), List.of());
+                    return new QualityNoticeHandlingService.Done(notice.state(), List.of());
                 })
-                .orElseGet(NoticeHandlingService.Unknown::new));
-        if (outcome instanceof NoticeHandlingService.Done && words.isEmpty()) {
+                .orElseGet(QualityNoticeHandlingService.Unknown::new));
+        if (outcome instanceof QualityNoticeHandlingService.Done && words.isEmpty()) {
             log.record(unitOfWork.user(), SecurityEvent.Kind.WARNING_CLEARED, id);
         }
         return outcome;

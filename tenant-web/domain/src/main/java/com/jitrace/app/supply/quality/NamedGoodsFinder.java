@@ -37,7 +37,7 @@ class NamedGoodsFinder {
     private final ReadModelQueries readModelQueries;
     private final SupplyShipmentRepository supplyShipmentRepository;
     private final PartRepository partRepository;
-    private final NoticeGoodsQueries noticeGoodsQueries;
+    private final QualityNoticeGoodsQueries qualityNoticeGoodsQueries;
 
     @Inject
     NamedGoodsFinder(
@@ -46,13 +46,13 @@ class NamedGoodsFinder {
             ReadModelQueries readModelQueries,
             SupplyShipmentRepository supplyShipmentRepository,
             PartRepository partRepository,
-            NoticeGoodsQueries noticeGoodsQueries) {
+            QualityNoticeGoodsQueries qualityNoticeGoodsQueries) {
         this.databases = databases;
         this.traceService = traceService;
         this.readModelQueries = readModelQueries;
         this.supplyShipmentRepository = supplyShipmentRepository;
         this.partRepository = partRepository;
-        this.noticeGoodsQueries = noticeGoodsQueries;
+        this.qualityNoticeGoodsQueries = qualityNoticeGoodsQueries;
     }
 
     /** @param makers the supplier's parties; empty when a manufacturer asks */
@@ -67,7 +67,7 @@ class NamedGoodsFinder {
             }
             QualityNoticeGoods named = origin.map(found -> new QualityNoticeGoods(found.lot(), found.items()))
                     .or(() -> records.isEmpty() ? range(text) : Optional.empty())
-                    .or(() -> noticeGoodsQueries.batch(text))
+                    .or(() -> qualityNoticeGoodsQueries.batch(text))
                     .orElseGet(() -> new QualityNoticeGoods(
                             "", records.stream().map(NamedGoodsFinder::items).toList()));
             QualityNoticeGoods goods = named.within(named.items().stream()

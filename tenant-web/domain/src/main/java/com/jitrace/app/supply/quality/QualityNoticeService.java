@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 
 /**
  * Creates quality notices. A supplier reports goods that it made or shipped to the manufacturers to which they belong; a manufacturer reports goods
- * that it may see, for its own handling. The notice is stored before the answer; {@link NoticeCopyListener} delivers it to the manufacturers.
+ * that it may see, for its own handling. The notice is stored before the answer; {@link QualityNoticeCopyListener} delivers it to the manufacturers.
  */
 @ApplicationScoped
 @Allowed({Role.SUPPLIER, Role.BRAND_ADMIN, Role.BRAND_USER})

@@ -65,7 +65,7 @@ class RecallScopeResolver {
     }
 
     private static List<RecallScope> scopes(ItemSet items) {
-        return ContentRecallService.scopes(items.stretches().stream()
+        return AssemblyRecallService.scopes(items.stretches().stream()
                 .map(some -> new TraceOrigin.Stretch(some.ref(), some.span()))
                 .toList());
     }

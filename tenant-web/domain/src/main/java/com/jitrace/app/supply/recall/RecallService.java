@@ -109,7 +109,7 @@ public class RecallService {
     }
 
     /** Requests recalls for all these scopes and runs the occasion's own writes, all in one transaction. */
-    Together askTogether(List<RecallScope> scopes, RecallNotice notice, ContentRecallService.Occasion occasion) {
+    Together askTogether(List<RecallScope> scopes, RecallNotice notice, AssemblyRecallService.Occasion occasion) {
         SignedInUser who = unitOfWork.user();
         String party = organisationDirectory.brandParty(who.organisation());
         return unitOfWork.inDatabaseOf(who.organisation(), () -> {

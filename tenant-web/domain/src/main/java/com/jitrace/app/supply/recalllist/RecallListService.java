@@ -2,8 +2,8 @@ package com.jitrace.app.supply.recalllist;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.key.KeyRepository;
 import com.jitrace.app.organisation.key.Keyring;
+import com.jitrace.app.organisation.key.OrganisationKeyRepository;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -38,7 +38,7 @@ public class RecallListService {
     private final RecalledCodeFinder recalledCodeFinder;
     private final Keyring keyring;
     private final ProjectionProgress projection;
-    private final KeyRepository keyRepository;
+    private final OrganisationKeyRepository organisationKeyRepository;
 
     @Inject
     RecallListService(
@@ -47,13 +47,13 @@ public class RecallListService {
             RecalledCodeFinder recalledCodeFinder,
             Keyring keyring,
             ProjectionProgress projection,
-            KeyRepository keyRepository) {
+            OrganisationKeyRepository organisationKeyRepository) {
         this.unitOfWork = unitOfWork;
         this.organisationDirectory = organisationDirectory;
         this.recalledCodeFinder = recalledCodeFinder;
         this.keyring = keyring;
         this.projection = projection;
-        this.keyRepository = keyRepository;
+        this.organisationKeyRepository = organisationKeyRepository;
     }
 
     public List<SignedList> all() {
@@ -87,7 +87,9 @@ public class RecallListService {
                 .toString();
         SecretKey key = SecretKey.ofSeed(unitOfWork.readDatabaseOf(
                 brand,
-                () -> keyring.seed(brand, keyRepository.findPartyKey(party.id()).orElseThrow())));
+                () -> keyring.seed(
+                        brand,
+                        organisationKeyRepository.findPartyKey(party.id()).orElseThrow())));
         return new SignedList(
                 party.id(),
                 list,

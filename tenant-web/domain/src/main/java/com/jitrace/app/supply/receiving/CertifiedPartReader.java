@@ -6,7 +6,7 @@ import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.app.supply.hold.BlockedPartFinder;
 import com.jitrace.app.supply.hold.PartUsabilityCheck;
 import com.jitrace.app.supply.part.GatePartRecordQueries;
-import com.jitrace.app.supply.part.PartDrawRepository;
+import com.jitrace.app.supply.part.SupplierCodeBatchRepository;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -35,21 +35,21 @@ final class CertifiedPartReader {
     private final long now;
     private final BlockedPartFinder blocked;
     private final GatePartRecordQueries records;
-    private final PartDrawRepository partDrawRepository;
+    private final SupplierCodeBatchRepository supplierCodeBatchRepository;
     private final PartOriginQueries partOriginQueries;
     private final UnitRepository unitRepository;
     private final Map<Question, Boolean> authorised = new HashMap<>();
 
     CertifiedPartReader(
             BlockedPartFinder.Factory blockedPartsFactory,
-            PartDrawRepository partDrawRepository,
+            SupplierCodeBatchRepository supplierCodeBatchRepository,
             GatePartRecordQueries.Factory recordFactQueriesFactory,
             PartOriginQueries partOriginQueries,
             UnitRepository unitRepository,
             ReadModelQueries readModelQueries,
             SupplierAuthorisation authority,
             long now) {
-        this.partDrawRepository = partDrawRepository;
+        this.supplierCodeBatchRepository = supplierCodeBatchRepository;
         this.partOriginQueries = partOriginQueries;
         this.unitRepository = unitRepository;
 
@@ -95,7 +95,7 @@ final class CertifiedPartReader {
         Batch(String ref, String product, ItemStateRun.Span span, List<ItemStateRun> runs) {
             this.ref = ref;
             this.product = product;
-            this.approved = !partDrawRepository.isFromWithdrawnSource(ref);
+            this.approved = !supplierCodeBatchRepository.isFromWithdrawnSource(ref);
             this.obstacles = blocked.obstacles(product, ref, span, now, "");
             runs.forEach(run -> wanted.set(run.first(), run.last() + 1));
             partOriginQueries
@@ -174,7 +174,7 @@ final class CertifiedPartReader {
     @Dependent
     static class Factory {
         private final BlockedPartFinder.Factory blockedPartsFactory;
-        private final PartDrawRepository partDrawRepository;
+        private final SupplierCodeBatchRepository supplierCodeBatchRepository;
         private final GatePartRecordQueries.Factory recordFactQueriesFactory;
         private final PartOriginQueries partOriginQueries;
         private final UnitRepository unitRepository;
@@ -182,12 +182,12 @@ final class CertifiedPartReader {
         @Inject
         Factory(
                 BlockedPartFinder.Factory blockedPartsFactory,
-                PartDrawRepository partDrawRepository,
+                SupplierCodeBatchRepository supplierCodeBatchRepository,
                 GatePartRecordQueries.Factory recordFactQueriesFactory,
                 PartOriginQueries partOriginQueries,
                 UnitRepository unitRepository) {
             this.blockedPartsFactory = blockedPartsFactory;
-            this.partDrawRepository = partDrawRepository;
+            this.supplierCodeBatchRepository = supplierCodeBatchRepository;
             this.recordFactQueriesFactory = recordFactQueriesFactory;
             this.partOriginQueries = partOriginQueries;
             this.unitRepository = unitRepository;
@@ -196,7 +196,7 @@ final class CertifiedPartReader {
         CertifiedPartReader create(ReadModelQueries readModelQueries, SupplierAuthorisation authority, long now) {
             return new CertifiedPartReader(
                     blockedPartsFactory,
-                    partDrawRepository,
+                    supplierCodeBatchRepository,
                     recordFactQueriesFactory,
                     partOriginQueries,
                     unitRepository,

@@ -125,7 +125,7 @@ public class GateOverrideService implements ApprovalHandler {
     /** The same for a part (ref/index) that came out of an opened unit, and so has no decision of its own: its gate judges it first. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
     public Asking askForPart(String goods, String words) {
-        Matcher name = GateClearingService.PART.matcher(goods);
+        Matcher name = GateReturnService.PART.matcher(goods);
         if (!isReason(words) || !name.matches()) {
             return new NotAsked(name.matches() ? "receiving.words" : "receiving.no-scan");
         }

@@ -59,12 +59,12 @@ class GatePartStateRepository {
     private record Row(String sender, GatePartState standing, boolean moving) {}
 
     private final Session session;
-    private final OrderBookingRepository orderBookingRepository;
+    private final PartOrderDeliveryRepository partOrderDeliveryRepository;
 
     @Inject
-    GatePartStateRepository(Session session, OrderBookingRepository orderBookingRepository) {
+    GatePartStateRepository(Session session, PartOrderDeliveryRepository partOrderDeliveryRepository) {
         this.session = session;
-        this.orderBookingRepository = orderBookingRepository;
+        this.partOrderDeliveryRepository = partOrderDeliveryRepository;
     }
 
     /**
@@ -134,7 +134,7 @@ class GatePartStateRepository {
         boolean moved = scan.judged().moves();
         write(parts, Sql.of("?, ?, ?, ?", scan.gateId(), scan.id(), moved ? scan.outboxId() : 0, scan.decidedAt()));
         if (scan.decision() == GateVerdictKind.ACCEPT) {
-            orderBookingRepository.book(Sql.of("scan_id = ?", scan.id()));
+            partOrderDeliveryRepository.book(Sql.of("scan_id = ?", scan.id()));
         }
     }
 
@@ -158,7 +158,7 @@ class GatePartStateRepository {
                                 + " AND h.target = p.ref AND p.item_index BETWEEN h.first_index AND h.last_index)",
                         held)
                 .execute(session);
-        orderBookingRepository.book(held);
+        partOrderDeliveryRepository.book(held);
         Sql.of("UPDATE receiving_part SET reasons = '' WHERE ? AND state = 'IN'", held)
                 .execute(session);
     }
@@ -192,7 +192,7 @@ class GatePartStateRepository {
     /** The gate at which the parts lie. */
     ReceivingGate gate(List<GatePartFacts> parts) {
         GatePartItem item = parts.stream()
-                .filter(GateClearingService::lies)
+                .filter(GateReturnService::lies)
                 .findFirst()
                 .orElseThrow()
                 .item();

@@ -4,9 +4,9 @@ import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.GatePartUnit;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.GateScanFacts;
+import com.jitrace.app.supply.decision.GateScanInput;
 import com.jitrace.app.supply.decision.GateUnitDecision;
 import com.jitrace.app.supply.decision.PartState;
-import com.jitrace.app.supply.decision.ScanRequest;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.app.supply.gate.GatePartNumbers;
 import com.jitrace.app.supply.specification.Specification;
@@ -19,7 +19,7 @@ import java.util.Optional;
  *
  * @param refused whether a rule for movements refuses the receipt
  */
-record GateScanRules(GateSampler sample, GatePartNumbers expected, ScanRequest scan, boolean refused) {
+record GateScanRules(GateSampler sample, GatePartNumbers expected, GateScanInput scan, boolean refused) {
     /**
      * The result.
      *
@@ -35,7 +35,7 @@ record GateScanRules(GateSampler sample, GatePartNumbers expected, ScanRequest s
 
     /** The specification, if the part must be measured before anything is decided. */
     Optional<Specification> question(GatePartFacts part) {
-        return scan.offline() == ScanRequest.Offline.NOTHING && isUnmeasuredSample(part)
+        return scan.offline() == GateScanInput.Offline.NOTHING && isUnmeasuredSample(part)
                 ? sample.demanded(part.item().product())
                 : Optional.empty();
     }
@@ -54,7 +54,7 @@ record GateScanRules(GateSampler sample, GatePartNumbers expected, ScanRequest s
     }
 
     Ruling of(GatePartFacts before) {
-        if (scan.offline() == ScanRequest.Offline.LET_IN && before.unit().isEmpty() && isUnmeasuredSample(before)) {
+        if (scan.offline() == GateScanInput.Offline.LET_IN && before.unit().isEmpty() && isUnmeasuredSample(before)) {
             return sampleLetInOffline(before);
         }
         List<SpecificationDeviation> measured = new ArrayList<>();

@@ -16,8 +16,8 @@ import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.GatePartItem;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.GateScanFacts;
+import com.jitrace.app.supply.decision.GateScanInput;
 import com.jitrace.app.supply.decision.GateScannedGoods;
-import com.jitrace.app.supply.decision.ScanRequest;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.app.supply.gate.GatePartNumbers;
 import com.jitrace.app.supply.gate.GatePartRepository;
@@ -128,16 +128,16 @@ public class GateScanService {
 
     /** Decides about scans one after the other; each decision is durable before the next scan. The answers have the same order. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
-    public List<Answer> scan(String gate, List<ScanRequest> scans) {
-        if (scans.size() > ScanRequest.SCANS_MAX) {
+    public List<Answer> scan(String gate, List<GateScanInput> scans) {
+        if (scans.size() > GateScanInput.SCANS_MAX) {
             throw new IllegalArgumentException(scans.size() + " scans at once");
         }
         SignedInUser who = unitOfWork.user();
         OrganisationParties self = partFactCollector.self(who.organisation());
         List<Answer> answers = new ArrayList<>();
         Map<String, Code> codes = codeLookup.read(
-                who.organisation(), scans.stream().map(ScanRequest::seen).toList());
-        for (ScanRequest scan : scans) {
+                who.organisation(), scans.stream().map(GateScanInput::seen).toList());
+        for (GateScanInput scan : scans) {
             Asked asked = new Asked(who, self, scan, clientId(scan), Optional.ofNullable(codes.get(scan.seen())));
             // the facts are read before the gate is locked, so that other scans wait only while this decision is
             // written
@@ -179,7 +179,7 @@ public class GateScanService {
             Asked asked = new Asked(
                     new SignedInUser(waiting.accountId(), organisation.value(), "JiTrace", "", Set.of(Role.CLERK)),
                     self,
-                    ScanRequest.putAside(waiting.seen()),
+                    GateScanInput.putAside(waiting.seen()),
                     unitOfWork.newId(),
                     Optional.ofNullable(codes.get(waiting.seen())));
             Seen seen = unitOfWork.inDatabaseOf(organisation, () -> look(waiting.gateId(), asked));
@@ -201,7 +201,7 @@ public class GateScanService {
     }
 
     private record Asked(
-            SignedInUser who, OrganisationParties self, ScanRequest scan, String clientId, Optional<Code> code) {}
+            SignedInUser who, OrganisationParties self, GateScanInput scan, String clientId, Optional<Code> code) {}
 
     /**
      * What was read before the gate was locked.
@@ -223,7 +223,7 @@ public class GateScanService {
             Optional<GateMovement> receipt,
             boolean lacksRecord) {}
 
-    private String clientId(ScanRequest scan) {
+    private String clientId(GateScanInput scan) {
         return scan.clientId().orElseGet(() -> unitOfWork.newId());
     }
 

@@ -39,7 +39,7 @@ public class QuarantineService {
     private final GateDecisionLog gateDecisionLog;
     private final PartHoldService partHoldService;
     private final ReceivingGateRepository receivingGateRepository;
-    private final OrderBookingRepository orderBookingRepository;
+    private final PartOrderDeliveryRepository partOrderDeliveryRepository;
     private final GateLookupQueries gateLookupQueries;
     private final UnitRepository unitRepository;
     private final GateScanRepository gateScanRepository;
@@ -52,7 +52,7 @@ public class QuarantineService {
             GateDecisionLog gateDecisionLog,
             PartHoldService partHoldService,
             ReceivingGateRepository receivingGateRepository,
-            OrderBookingRepository orderBookingRepository,
+            PartOrderDeliveryRepository partOrderDeliveryRepository,
             GateLookupQueries gateLookupQueries,
             UnitRepository unitRepository,
             GateScanRepository gateScanRepository) {
@@ -62,7 +62,7 @@ public class QuarantineService {
         this.gateDecisionLog = gateDecisionLog;
         this.partHoldService = partHoldService;
         this.receivingGateRepository = receivingGateRepository;
-        this.orderBookingRepository = orderBookingRepository;
+        this.partOrderDeliveryRepository = partOrderDeliveryRepository;
         this.gateLookupQueries = gateLookupQueries;
         this.unitRepository = unitRepository;
         this.gateScanRepository = gateScanRepository;
@@ -112,7 +112,7 @@ public class QuarantineService {
                 .filter(part -> part.facts().where() == GateScanFacts.Whereabouts.HERE)
                 .map(part -> part.becomes(PartState.ASIDE, List.of(GateRefusalReason.PUT_ASIDE)))
                 .toList();
-        orderBookingRepository.reopen(parts);
+        partOrderDeliveryRepository.reopen(parts);
         GateDecisionLog.Entry entry = new GateDecisionLog.Entry(
                 gateDecisionLog.later(scan.seen(), ""),
                 scan.item().<GateScannedGoods>map(item -> item).or(scan::unit),

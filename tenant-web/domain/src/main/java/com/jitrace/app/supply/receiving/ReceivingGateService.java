@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.gate.GatePart;
 import com.jitrace.app.supply.gate.GatePartRepository;
-import com.jitrace.app.supply.gate.GateRequest;
+import com.jitrace.app.supply.gate.GateSettingsInput;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.gate.ReceivingGateRepository;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -65,17 +65,17 @@ public class ReceivingGateService {
     }
 
     @Allowed(Role.BRAND_ADMIN)
-    public Opening open(GateRequest wish) {
+    public Opening open(GateSettingsInput wish) {
         SignedInUser who = unitOfWork.user();
         if (wish.name().isEmpty()
-                || wish.name().length() > GateRequest.TEXT_CHARACTERS_MAX
-                || wish.site().length() > GateRequest.TEXT_CHARACTERS_MAX) {
+                || wish.name().length() > GateSettingsInput.TEXT_CHARACTERS_MAX
+                || wish.site().length() > GateSettingsInput.TEXT_CHARACTERS_MAX) {
             return new NotOpened("receiving.gate-name");
         }
         if (!AreaHierarchy.knownOnChain(wish.region())) {
             return new NotOpened("receiving.gate-region");
         }
-        if (wish.products().isEmpty() || wish.products().size() > GateRequest.PRODUCTS_MAX) {
+        if (wish.products().isEmpty() || wish.products().size() > GateSettingsInput.PRODUCTS_MAX) {
             return new NotOpened("receiving.gate-parts");
         }
         Opening opening = unitOfWork.inDatabaseOf(who.organisation(), () -> open(who, wish));
@@ -85,7 +85,7 @@ public class ReceivingGateService {
         return opening;
     }
 
-    private Opening open(SignedInUser who, GateRequest wish) {
+    private Opening open(SignedInUser who, GateSettingsInput wish) {
         if (wish.products().stream()
                 .anyMatch(product -> readModelQueries.product(product).isEmpty())) {
             return new NotOpened("receiving.gate-part-unknown");

@@ -7,11 +7,11 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.supply.part.PartAllotmentRepository;
-import com.jitrace.app.supply.part.PartDrawRepository;
 import com.jitrace.app.supply.part.PartNumber;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.SupplierAuthorisationChecker;
 import com.jitrace.app.supply.part.SupplierCodeBatch;
+import com.jitrace.app.supply.part.SupplierCodeBatchRepository;
 import com.jitrace.app.supply.part.TracingMode;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -29,7 +29,7 @@ class PartAssignmentChecker {
     private final SupplierAuthorisationChecker supplierAuthorisationChecker;
     private final AdoptedBatchQueries adoptedBatchQueries;
     private final PartAllotmentRepository partAllotmentRepository;
-    private final PartDrawRepository partDrawRepository;
+    private final SupplierCodeBatchRepository supplierCodeBatchRepository;
     private final PartRepository partRepository;
 
     @Inject
@@ -39,7 +39,7 @@ class PartAssignmentChecker {
             SupplierAuthorisationChecker supplierAuthorisationChecker,
             AdoptedBatchQueries adoptedBatchQueries,
             PartAllotmentRepository partAllotmentRepository,
-            PartDrawRepository partDrawRepository,
+            SupplierCodeBatchRepository supplierCodeBatchRepository,
             PartRepository partRepository) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
@@ -47,7 +47,7 @@ class PartAssignmentChecker {
         this.supplierAuthorisationChecker = supplierAuthorisationChecker;
         this.adoptedBatchQueries = adoptedBatchQueries;
         this.partAllotmentRepository = partAllotmentRepository;
-        this.partDrawRepository = partDrawRepository;
+        this.supplierCodeBatchRepository = supplierCodeBatchRepository;
         this.partRepository = partRepository;
     }
 
@@ -70,7 +70,7 @@ class PartAssignmentChecker {
                 ? Set.of()
                 : partAllotmentRepository
                         .find(party.id(), product)
-                        .map(allotment -> partDrawRepository.draws(allotment).stream()
+                        .map(allotment -> supplierCodeBatchRepository.draws(allotment).stream()
                                 .map(SupplierCodeBatch::ref)
                                 .collect(Collectors.toSet()))
                         .orElse(Set.of());

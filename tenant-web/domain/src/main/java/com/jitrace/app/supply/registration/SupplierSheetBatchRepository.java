@@ -9,7 +9,7 @@ import com.jitrace.app.goods.outcome.RefusalRollbackException;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.supply.part.AllotmentLookup;
-import com.jitrace.app.supply.part.PartDrawRepository;
+import com.jitrace.app.supply.part.SupplierCodeBatchRepository;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -22,7 +22,7 @@ class SupplierSheetBatchRepository {
     private final SupplierLabelAdopter supplierLabelAdopter;
     private final AllotmentLookup allotmentLookup;
     private final CodeBatchRepository codeBatchRepository;
-    private final PartDrawRepository partDrawRepository;
+    private final SupplierCodeBatchRepository supplierCodeBatchRepository;
 
     @Inject
     SupplierSheetBatchRepository(
@@ -31,13 +31,13 @@ class SupplierSheetBatchRepository {
             SupplierLabelAdopter supplierLabelAdopter,
             AllotmentLookup allotmentLookup,
             CodeBatchRepository codeBatchRepository,
-            PartDrawRepository partDrawRepository) {
+            SupplierCodeBatchRepository supplierCodeBatchRepository) {
         this.reserving = reserving;
         this.codeIssueJob = codeIssueJob;
         this.supplierLabelAdopter = supplierLabelAdopter;
         this.allotmentLookup = allotmentLookup;
         this.codeBatchRepository = codeBatchRepository;
-        this.partDrawRepository = partDrawRepository;
+        this.supplierCodeBatchRepository = supplierCodeBatchRepository;
     }
 
     void lock() {
@@ -75,7 +75,7 @@ class SupplierSheetBatchRepository {
                     ref,
                     codeIssueJob.unissued(who.organisation(), ref).orElseThrow().tree());
         }
-        partDrawRepository.addDraw(target.allotment(), ref, plan.pieces(), who.accountId(), now);
+        supplierCodeBatchRepository.addDraw(target.allotment(), ref, plan.pieces(), who.accountId(), now);
         return codeBatchRepository.submission(ref);
     }
 }

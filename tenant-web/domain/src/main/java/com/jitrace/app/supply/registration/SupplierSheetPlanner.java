@@ -120,6 +120,6 @@ class SupplierSheetPlanner {
                 .with(SupplierSheetColumns.LOT, row.record().lot())
                 .with(SupplierSheetColumns.QUANTITY, row.pieces() == 1 ? "" : String.valueOf(row.pieces()))
                 .with(SupplierSheetColumns.CERTIFICATE, row.fileName())
-                .withAll(Map.of(), RecordImporter.shown(row.record().measured()));
+                .withAll(Map.of(), PartRecordImporter.shown(row.record().measured()));
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.trace;
 
-import com.jitrace.app.goods.lot.MaterialRepository;
+import com.jitrace.app.goods.lot.MaterialUnitRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.BatchOwnerRepository;
@@ -26,18 +26,18 @@ import java.util.stream.Stream;
 public class AssemblyLinkFinder {
     private final Databases databases;
     private final BatchOwnerRepository batchOwnerRepository;
-    private final MaterialRepository materialRepository;
+    private final MaterialUnitRepository materialUnitRepository;
     private final PartQueries partQueries;
 
     @Inject
     AssemblyLinkFinder(
             Databases databases,
             BatchOwnerRepository batchOwnerRepository,
-            MaterialRepository materialRepository,
+            MaterialUnitRepository materialUnitRepository,
             PartQueries partQueries) {
         this.databases = databases;
         this.batchOwnerRepository = batchOwnerRepository;
-        this.materialRepository = materialRepository;
+        this.materialUnitRepository = materialUnitRepository;
         this.partQueries = partQueries;
     }
 
@@ -52,7 +52,7 @@ public class AssemblyLinkFinder {
                 InstalledPartRange.Deed in = new InstalledPartRange.Deed(
                         event.leafIndex(), event.author(), event.blockTime(), event.region());
                 found.add(new TraceSearch.Counted(
-                        event.lot(), event.flow().qty(), materialRepository.ofLot(event.lot()), in));
+                        event.lot(), event.flow().qty(), materialUnitRepository.ofLot(event.lot()), in));
             }
             return found;
         });

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.trace;
 
-import com.jitrace.app.goods.lot.MaterialRepository;
 import com.jitrace.app.goods.lot.MaterialUnit;
+import com.jitrace.app.goods.lot.MaterialUnitRepository;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -86,7 +86,7 @@ public class WhereUsedFinder {
     private final Databases databases;
     private final BatchOwnerRepository batchOwnerRepository;
     private final ReadModelQueries readModelQueries;
-    private final MaterialRepository materialRepository;
+    private final MaterialUnitRepository materialUnitRepository;
     private final PartQueries partQueries;
 
     @Inject
@@ -94,12 +94,12 @@ public class WhereUsedFinder {
             Databases databases,
             BatchOwnerRepository batchOwnerRepository,
             ReadModelQueries readModelQueries,
-            MaterialRepository materialRepository,
+            MaterialUnitRepository materialUnitRepository,
             PartQueries partQueries) {
         this.databases = databases;
         this.batchOwnerRepository = batchOwnerRepository;
         this.readModelQueries = readModelQueries;
-        this.materialRepository = materialRepository;
+        this.materialUnitRepository = materialUnitRepository;
         this.partQueries = partQueries;
     }
 
@@ -245,7 +245,7 @@ public class WhereUsedFinder {
                     items - told[0],
                     stock(origin.lot()),
                     found.cut(),
-                    origin.lot().isEmpty() ? MaterialUnit.PIECE : materialRepository.ofLot(origin.lot()),
+                    origin.lot().isEmpty() ? MaterialUnit.PIECE : materialUnitRepository.ofLot(origin.lot()),
                     byBatch);
         });
     }

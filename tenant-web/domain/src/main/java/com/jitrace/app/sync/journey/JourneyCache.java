@@ -4,11 +4,11 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
-import com.jitrace.app.sync.readmodel.CursorRepository;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
+import com.jitrace.app.sync.readmodel.ReadModelCursorRepository;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -56,18 +56,18 @@ public class JourneyCache {
             .build();
     private final ReadModelQueries readModelQueries;
     private final QueryCache cache;
-    private final CursorRepository cursorRepository;
+    private final ReadModelCursorRepository readModelCursorRepository;
     private final ItemEventRepository itemEventRepository;
 
     @Inject
     JourneyCache(
             ReadModelQueries readModelQueries,
             QueryCache cache,
-            CursorRepository cursorRepository,
+            ReadModelCursorRepository readModelCursorRepository,
             ItemEventRepository itemEventRepository) {
         this.readModelQueries = readModelQueries;
         this.cache = cache;
-        this.cursorRepository = cursorRepository;
+        this.readModelCursorRepository = readModelCursorRepository;
         this.itemEventRepository = itemEventRepository;
     }
 
@@ -79,7 +79,7 @@ public class JourneyCache {
     public ItemAtCursor of(OrganisationId brand, ItemName item, long dueHeight) {
         Position position = positions.get(brand, unknown -> new Position());
         PageKey key = new PageKey(position, item.batch(), item.index() / JourneyPage.ITEMS);
-        ReadModelCursor cursor = cache.get(CURSOR, List.of(dueHeight), cursorRepository::find);
+        ReadModelCursor cursor = cache.get(CURSOR, List.of(dueHeight), readModelCursorRepository::find);
         boolean current = cursor.height() >= dueHeight && cursor.height() == position.height;
         JourneyPage page = current ? pages.getIfPresent(key) : null;
         if (page == null) {

@@ -1,7 +1,7 @@
 package com.jitrace.app.sync.outbox;
 
 import com.jitrace.app.organisation.background.BackgroundExecutor;
-import com.jitrace.app.organisation.key.KeyRepository;
+import com.jitrace.app.organisation.key.OrganisationKeyRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
@@ -40,7 +40,7 @@ class BatchDataDeliverer {
     private final List<PreSubmitDelivery> enclosures;
     private final BackgroundExecutor background;
     private final Clock clock;
-    private final KeyRepository keyRepository;
+    private final OrganisationKeyRepository organisationKeyRepository;
     private final CommitmentOpeningRepository commitmentOpeningRepository;
     private final OutboxRepository outboxRepository;
     private final ItemQueries itemQueries;
@@ -52,7 +52,7 @@ class BatchDataDeliverer {
             @Any Instance<PreSubmitDelivery> enclosures,
             BackgroundExecutor background,
             Clock clock,
-            KeyRepository keyRepository,
+            OrganisationKeyRepository organisationKeyRepository,
             CommitmentOpeningRepository commitmentOpeningRepository,
             OutboxRepository outboxRepository,
             ItemQueries itemQueries,
@@ -61,7 +61,7 @@ class BatchDataDeliverer {
         this.enclosures = enclosures.stream().toList();
         this.background = background;
         this.clock = clock;
-        this.keyRepository = keyRepository;
+        this.organisationKeyRepository = organisationKeyRepository;
         this.commitmentOpeningRepository = commitmentOpeningRepository;
         this.outboxRepository = outboxRepository;
         this.itemQueries = itemQueries;
@@ -85,7 +85,7 @@ class BatchDataDeliverer {
 
     SignedBatchReader parcels(OrganisationId from, List<OutboxRepository.Head> open) {
         return new SignedBatchReader(
-                keyRepository, commitmentOpeningRepository, outboxRepository, databases, clock, from, open);
+                organisationKeyRepository, commitmentOpeningRepository, outboxRepository, databases, clock, from, open);
     }
 
     /** Repeatable. Call it for the batches of an outbox in their order. */

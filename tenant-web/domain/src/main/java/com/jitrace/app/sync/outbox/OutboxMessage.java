@@ -22,7 +22,7 @@ public class OutboxMessage {
     /** Pages show WAITING, HELD and SUBMITTED as "waiting". */
     public enum State {
         WAITING,
-        /** Set aside until the brand's own key signs it: see {@link HeldDecisionService}. */
+        /** Set aside until the brand's own key signs it: see {@link PendingCountersignatureService}. */
         HELD,
         SUBMITTED,
         FINAL,

@@ -282,8 +282,9 @@ public class OutboxRepository {
     }
 
     /** Changes of the key first, so that a long list cannot hide a veto; then the oldest. */
-    public List<HeldDecisionService.HeldDecision> firstHeld(int rowsMax) {
-        return readHeld(Sql.of("ORDER BY subject IN (?) DESC, id LIMIT ?", HeldDecisionService.KEY_CHANGES, rowsMax));
+    public List<PendingCountersignatureService.HeldDecision> firstHeld(int rowsMax) {
+        return readHeld(Sql.of(
+                "ORDER BY subject IN (?) DESC, id LIMIT ?", PendingCountersignatureService.KEY_CHANGES, rowsMax));
     }
 
     public long countHeld() {
@@ -297,7 +298,7 @@ public class OutboxRepository {
     }
 
     /** Empty unless it is held. */
-    public Optional<HeldDecisionService.HeldDecision> lockHeld(long id) {
+    public Optional<PendingCountersignatureService.HeldDecision> lockHeld(long id) {
         return readHeld(Sql.of("AND id = ? FOR UPDATE", id)).stream().findFirst();
     }
 
@@ -375,7 +376,7 @@ public class OutboxRepository {
     void decline(long id, long now) {
         Sql.of(
                         "UPDATE outbox SET state = 'REFUSED', reason = ?, changed_at = ? WHERE id = ?",
-                        HeldDecisionService.DECLINED,
+                        PendingCountersignatureService.DECLINED,
                         now,
                         id)
                 .execute(session);
@@ -389,7 +390,7 @@ public class OutboxRepository {
                 > 0;
     }
 
-    List<HeldDecisionService.HeldDecision> lockHeldOfSubjects(List<String> subjects) {
+    List<PendingCountersignatureService.HeldDecision> lockHeldOfSubjects(List<String> subjects) {
         return readHeld(Sql.of("AND subject IN (?) FOR UPDATE", subjects));
     }
 
@@ -399,13 +400,13 @@ public class OutboxRepository {
                 .list();
     }
 
-    private List<HeldDecisionService.HeldDecision> readHeld(Sql rest) {
+    private List<PendingCountersignatureService.HeldDecision> readHeld(Sql rest) {
         return Sql.of(
                         "SELECT id, party_id, subject, statements, created_by, created_at FROM outbox WHERE state = 'HELD' ?",
                         rest)
                 .list(
                         session,
-                        row -> new HeldDecisionService.HeldDecision(
+                        row -> new PendingCountersignatureService.HeldDecision(
                                 row.getLong("id"),
                                 row.getString("party_id"),
                                 row.getString("subject"),

@@ -1,7 +1,7 @@
 package com.jitrace.app.sync.outbox;
 
-import com.jitrace.app.organisation.key.KeyRepository;
 import com.jitrace.app.organisation.key.Keyring;
+import com.jitrace.app.organisation.key.OrganisationKeyRepository;
 import com.jitrace.app.organisation.key.PartyKey;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.ChainLimits;
@@ -37,8 +37,8 @@ class OutboxSigner {
     private final ChainGateway chain;
     private final Clock clock;
     private final RandomGenerator random;
-    private final HeldDecisionService heldDecisionService;
-    private final KeyRepository keyRepository;
+    private final PendingCountersignatureService pendingCountersignatureService;
+    private final OrganisationKeyRepository organisationKeyRepository;
     private final OutboxRepository outboxRepository;
 
     @Inject
@@ -47,26 +47,26 @@ class OutboxSigner {
             ChainGateway chain,
             Clock clock,
             RandomGenerator random,
-            HeldDecisionService heldDecisionService,
-            KeyRepository keyRepository,
+            PendingCountersignatureService pendingCountersignatureService,
+            OrganisationKeyRepository organisationKeyRepository,
             OutboxRepository outboxRepository) {
-        this.heldDecisionService = heldDecisionService;
+        this.pendingCountersignatureService = pendingCountersignatureService;
         this.keyring = keyring;
         this.chain = chain;
         this.clock = clock;
         this.random = random;
-        this.keyRepository = keyRepository;
+        this.organisationKeyRepository = organisationKeyRepository;
         this.outboxRepository = outboxRepository;
     }
 
     /** @param decisions oldest first */
     void signTogether(OrganisationId organisation, List<OutboxRepository.Decision> decisions) {
-        sign(organisation, groups(heldDecisionService.holdWhereNeeded(decisions)));
+        sign(organisation, groups(pendingCountersignatureService.holdWhereNeeded(decisions)));
     }
 
     /** For a decision that the chain sent back, because the brand's own key has changed or its signature has expired. */
     void askForCountersignature(OutboxRepository.Decision decision) {
-        heldDecisionService.hold(decision);
+        pendingCountersignatureService.hold(decision);
     }
 
     void signEach(OrganisationId organisation, List<OutboxRepository.Decision> decisions) {
@@ -128,7 +128,7 @@ class OutboxSigner {
     }
 
     private BatchSigner signer(OrganisationId organisation, String party) {
-        PartyKey key = keyRepository.findPartyKey(party).orElseThrow();
+        PartyKey key = organisationKeyRepository.findPartyKey(party).orElseThrow();
         return new BatchSigner(
                 chain.genesis().chainId(),
                 key.partyId(),

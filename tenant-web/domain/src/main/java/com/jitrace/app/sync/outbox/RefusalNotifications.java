@@ -14,7 +14,9 @@ class RefusalNotifications {
     DomainEventListener notifier(NotificationCreator notificationCreator) {
         return new Notifier("refusal-notifications", notificationCreator)
                 .on(SubmissionRefusedEvent.TYPE, SubmissionRefusedEvent.class, (organisation, refused) -> {
-                    String kind = refused.reason().equals(HeldDecisionService.DECLINED) ? "ownkey.declined" : "refused";
+                    String kind = refused.reason().equals(PendingCountersignatureService.DECLINED)
+                            ? "ownkey.declined"
+                            : "refused";
                     return NotificationRecipients.person(refused.decidedBy())
                             .get(kind, refused.subject(), "/console/home.xhtml")
                             .onlyIf(!refused.decidedBy().isEmpty());

@@ -1,6 +1,6 @@
 package com.jitrace.app.sync.outbox;
 
-import com.jitrace.app.organisation.key.KeyRepository;
+import com.jitrace.app.organisation.key.OrganisationKeyRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.CommitmentOpening;
@@ -40,7 +40,7 @@ final class SignedBatchReader {
     private final Clock clock;
     private final OrganisationId from;
     private final List<OutboxRepository.Head> open;
-    private final KeyRepository keyRepository;
+    private final OrganisationKeyRepository organisationKeyRepository;
     private final CommitmentOpeningRepository commitmentOpeningRepository;
     private final OutboxRepository outboxRepository;
     private final Map<String, Parcel> byBatchId = new HashMap<>();
@@ -48,14 +48,14 @@ final class SignedBatchReader {
     private long lastIdRead;
 
     SignedBatchReader(
-            KeyRepository keyRepository,
+            OrganisationKeyRepository organisationKeyRepository,
             CommitmentOpeningRepository commitmentOpeningRepository,
             OutboxRepository outboxRepository,
             Databases databases,
             Clock clock,
             OrganisationId from,
             List<OutboxRepository.Head> open) {
-        this.keyRepository = keyRepository;
+        this.organisationKeyRepository = organisationKeyRepository;
         this.commitmentOpeningRepository = commitmentOpeningRepository;
         this.outboxRepository = outboxRepository;
         this.databases = databases;
@@ -109,7 +109,7 @@ final class SignedBatchReader {
                 .map(entry -> LogEntry.parse(entry).statement())
                 .toList();
         OrganisationId tenant = new OrganisationId(
-                keyRepository.findPartyKey(party).orElseThrow().tenantId());
+                organisationKeyRepository.findPartyKey(party).orElseThrow().tenantId());
         return new Parcel(
                 batch,
                 statements,

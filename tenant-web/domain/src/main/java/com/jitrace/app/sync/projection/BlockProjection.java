@@ -5,8 +5,8 @@ import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.routing.BlockAudienceRepository;
 import com.jitrace.app.sync.routing.BlockEntrySlice;
+import com.jitrace.app.sync.routing.EntryRecipientRepository;
 import com.jitrace.chain.entry.GoodsEventStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -51,7 +51,7 @@ class BlockProjection {
         cache.invalidate();
     }
 
-    void apply(BlockAudienceRepository.Parties parties, List<BlockEntrySlice> blocks) {
+    void apply(EntryRecipientRepository.Parties parties, List<BlockEntrySlice> blocks) {
         // a brand may have thousands of partners, and events about goods do not ask for them
         boolean onlyGoods = blocks.stream()
                 .flatMap(block -> block.entries().stream())

@@ -1,10 +1,10 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.sync.readmodel.BrandKeyOnChain;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
-import com.jitrace.app.sync.readmodel.CertifiedOwnKey;
 import com.jitrace.app.sync.readmodel.CertifiedParty;
 import com.jitrace.app.sync.readmodel.CertifiedProduct;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -66,21 +66,21 @@ final class BlockProjector {
     private final BlockChanges rows;
 
     private final ProjectionRepository projectionRepository;
-    private final CertifiedOwnKey certifiedOwnKey;
+    private final BrandKeyOnChain brandKeyOnChain;
     private final PartQueries partQueries;
     private final UnitRepository unitRepository;
 
     BlockProjector(
             BlockChanges.Factory blockRowsFactory,
             ProjectionRepository projectionRepository,
-            CertifiedOwnKey certifiedOwnKey,
+            BrandKeyOnChain brandKeyOnChain,
             PartQueries partQueries,
             UnitRepository unitRepository,
             ReadModelQueries readModelQueries,
             ChainVisibility slice,
             BlockEntrySlice block) {
         this.projectionRepository = projectionRepository;
-        this.certifiedOwnKey = certifiedOwnKey;
+        this.brandKeyOnChain = brandKeyOnChain;
         this.partQueries = partQueries;
         this.unitRepository = unitRepository;
 
@@ -228,7 +228,7 @@ final class BlockProjector {
                 seen.about(change.brand());
                 if (slice.own().contains(change.brand())) {
                     seen.concerned();
-                    certifiedOwnKey.apply(change, block.time());
+                    brandKeyOnChain.apply(change, block.time());
                 }
             }
         }
@@ -362,7 +362,7 @@ final class BlockProjector {
     static class Factory {
         private final BlockChanges.Factory blockRowsFactory;
         private final ProjectionRepository projectionRepository;
-        private final CertifiedOwnKey certifiedOwnKey;
+        private final BrandKeyOnChain brandKeyOnChain;
         private final PartQueries partQueries;
         private final UnitRepository unitRepository;
 
@@ -370,12 +370,12 @@ final class BlockProjector {
         Factory(
                 BlockChanges.Factory blockRowsFactory,
                 ProjectionRepository projectionRepository,
-                CertifiedOwnKey certifiedOwnKey,
+                BrandKeyOnChain brandKeyOnChain,
                 PartQueries partQueries,
                 UnitRepository unitRepository) {
             this.blockRowsFactory = blockRowsFactory;
             this.projectionRepository = projectionRepository;
-            this.certifiedOwnKey = certifiedOwnKey;
+            this.brandKeyOnChain = brandKeyOnChain;
             this.partQueries = partQueries;
             this.unitRepository = unitRepository;
         }
@@ -384,7 +384,7 @@ final class BlockProjector {
             return new BlockProjector(
                     blockRowsFactory,
                     projectionRepository,
-                    certifiedOwnKey,
+                    brandKeyOnChain,
                     partQueries,
                     unitRepository,
                     readModelQueries,

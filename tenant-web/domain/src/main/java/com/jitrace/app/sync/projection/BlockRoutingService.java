@@ -3,9 +3,9 @@ package com.jitrace.app.sync.projection;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationActivity;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.routing.BlockAudienceRepository;
 import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.app.sync.routing.BlockRouter;
+import com.jitrace.app.sync.routing.EntryRecipientRepository;
 import com.jitrace.app.sync.routing.ParsedBlockCache;
 import com.jitrace.chain.gateway.ChainHead;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 /** Projects new blocks into the control database, and finds the organisations that they concern. */
 @ApplicationScoped
 class BlockRoutingService {
-    private record Routed(long height, Map<OrganisationId, BlockAudienceRepository.Share> concerned) {}
+    private record Routed(long height, Map<OrganisationId, EntryRecipientRepository.Share> concerned) {}
 
     private final Databases databases;
     private final ParsedBlockCache parsedBlockCache;
@@ -28,7 +28,7 @@ class BlockRoutingService {
     private final ProjectionProgress progress;
     private final ProjectionBarrier barrier;
     private final BatchOwnerRepository batchOwnerRepository;
-    private final BlockAudienceRepository blockAudienceRepository;
+    private final EntryRecipientRepository entryRecipientRepository;
     private final BlockRouter.Factory blockRouterFactory;
     private final ReentrantLock routing = new ReentrantLock();
 
@@ -43,7 +43,7 @@ class BlockRoutingService {
             ProjectionProgress progress,
             ProjectionBarrier barrier,
             BatchOwnerRepository batchOwnerRepository,
-            BlockAudienceRepository blockAudienceRepository,
+            EntryRecipientRepository entryRecipientRepository,
             BlockRouter.Factory blockRouterFactory) {
         this.databases = databases;
         this.parsedBlockCache = parsedBlockCache;
@@ -51,7 +51,7 @@ class BlockRoutingService {
         this.progress = progress;
         this.barrier = barrier;
         this.batchOwnerRepository = batchOwnerRepository;
-        this.blockAudienceRepository = blockAudienceRepository;
+        this.entryRecipientRepository = entryRecipientRepository;
         this.blockRouterFactory = blockRouterFactory;
     }
 
@@ -95,7 +95,7 @@ class BlockRoutingService {
             limit.count(block);
         }
         long reached = Math.min(head, cursor.routedHeight());
-        Map<OrganisationId, BlockAudienceRepository.Share> concerned = blockAudienceRepository.organisations(
+        Map<OrganisationId, EntryRecipientRepository.Share> concerned = entryRecipientRepository.organisations(
                 from, reached, party -> routedElsewhere || receivers.contains(party));
         activity.noteUse(concerned.keySet());
         return new Routed(reached, concerned);

@@ -1,7 +1,7 @@
 package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.routing.BlockAudienceRepository;
+import com.jitrace.app.sync.routing.EntryRecipientRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.HashMap;
@@ -42,7 +42,7 @@ class ProjectionBarrier {
         }
     }
 
-    void routed(long height, Map<OrganisationId, BlockAudienceRepository.Share> concerned) {
+    void routed(long height, Map<OrganisationId, EntryRecipientRepository.Share> concerned) {
         synchronized (lock) {
             concerned.forEach((organisation, share) -> {
                 if (share.byOthers()) {

@@ -3,7 +3,7 @@ package com.jitrace.app.sync.projection;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
-import com.jitrace.app.sync.routing.BlockAudienceRepository;
+import com.jitrace.app.sync.routing.EntryRecipientRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Map;
@@ -29,17 +29,17 @@ public class ProjectionProgress {
     }
 
     private final Databases databases;
-    private final BlockAudienceRepository blockAudienceRepository;
+    private final EntryRecipientRepository entryRecipientRepository;
     private final Map<OrganisationId, Long> dueHeights = new ConcurrentHashMap<>();
     private volatile Block routed = new Block(0, 0);
 
     @Inject
-    ProjectionProgress(Databases databases, BlockAudienceRepository blockAudienceRepository) {
+    ProjectionProgress(Databases databases, EntryRecipientRepository entryRecipientRepository) {
         this.databases = databases;
-        this.blockAudienceRepository = blockAudienceRepository;
+        this.entryRecipientRepository = entryRecipientRepository;
     }
 
-    void routed(long height, long time, Map<OrganisationId, BlockAudienceRepository.Share> concerned) {
+    void routed(long height, long time, Map<OrganisationId, EntryRecipientRepository.Share> concerned) {
         concerned.forEach((organisation, share) -> dueHeights.merge(organisation, share.height(), Math::max));
         routed = new Block(height, time);
     }
@@ -56,7 +56,7 @@ public class ProjectionProgress {
 
     private long storedDueHeight(OrganisationId organisation) {
         return databases.inControlTransaction(() -> {
-            return blockAudienceRepository.lastHeight(blockAudienceRepository.parties(organisation));
+            return entryRecipientRepository.lastHeight(entryRecipientRepository.parties(organisation));
         });
     }
 }

@@ -3,8 +3,8 @@ package com.jitrace.app.sync.projection;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.routing.BlockAudienceRepository;
 import com.jitrace.app.sync.routing.BlockEntrySlice;
+import com.jitrace.app.sync.routing.EntryRecipientRepository;
 import com.jitrace.app.sync.routing.ParsedBlockCache;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -28,13 +28,13 @@ class ReadModelFollower {
     }
 
     /** @param more whether further blocks may wait */
-    record Due(BlockAudienceRepository.Parties parties, List<BlockEntrySlice> blocks, boolean more) {}
+    record Due(EntryRecipientRepository.Parties parties, List<BlockEntrySlice> blocks, boolean more) {}
 
     private final ParsedBlockCache parsedBlockCache;
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
     private final BlockProjection projection;
-    private final BlockAudienceRepository blockAudienceRepository;
+    private final EntryRecipientRepository entryRecipientRepository;
     private final Map<OrganisationId, Position> positions = new ConcurrentHashMap<>();
 
     @Inject
@@ -43,12 +43,12 @@ class ReadModelFollower {
             Databases databases,
             ReadModelQueries readModelQueries,
             BlockProjection projection,
-            BlockAudienceRepository blockAudienceRepository) {
+            EntryRecipientRepository entryRecipientRepository) {
         this.parsedBlockCache = parsedBlockCache;
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.projection = projection;
-        this.blockAudienceRepository = blockAudienceRepository;
+        this.entryRecipientRepository = entryRecipientRepository;
     }
 
     /** Drops what was cached from the former read model, and goes on from the cursor of the new one. */
@@ -92,15 +92,15 @@ class ReadModelFollower {
 
     Due due(OrganisationId organisation, long after) {
 
-        BlockAudienceRepository.Parties parties = blockAudienceRepository.parties(organisation);
+        EntryRecipientRepository.Parties parties = entryRecipientRepository.parties(organisation);
         List<BlockEntrySlice> parts = new ArrayList<>();
         ProjectionBlockLimit limit = new ProjectionBlockLimit();
         // another node may have routed blocks that this one does not have yet
-        for (Map.Entry<Long, BitSet> block : blockAudienceRepository
+        for (Map.Entry<Long, BitSet> block : entryRecipientRepository
                 .after(parties, after, ProjectionBlockLimit.BLOCKS_MAX)
                 .headMap(parsedBlockCache.head().height(), true)
                 .entrySet()) {
-            parts.add(blockAudienceRepository.part(parsedBlockCache.at(block.getKey()), block.getValue(), parties));
+            parts.add(entryRecipientRepository.part(parsedBlockCache.at(block.getKey()), block.getValue(), parties));
             limit.count(parts.getLast());
             if (limit.isReached()) {
                 break;

@@ -7,8 +7,8 @@ import com.jitrace.app.organisation.tenancy.EmptyReadModelPool;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.routing.BlockAudienceRepository;
 import com.jitrace.app.sync.routing.BlockEntrySlice;
+import com.jitrace.app.sync.routing.EntryRecipientRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -45,7 +45,7 @@ class ReadModelRebuildTask implements ScheduledTask {
     private final BlockProjector.Factory blockWriterFactory;
     private final ProjectionRepository projectionRepository;
     private final ReadModelRebuildRepository readModelRebuildRepository;
-    private final BlockAudienceRepository blockAudienceRepository;
+    private final EntryRecipientRepository entryRecipientRepository;
 
     @Inject
     ReadModelRebuildTask(
@@ -59,7 +59,7 @@ class ReadModelRebuildTask implements ScheduledTask {
             BlockProjector.Factory blockWriterFactory,
             ProjectionRepository projectionRepository,
             ReadModelRebuildRepository readModelRebuildRepository,
-            BlockAudienceRepository blockAudienceRepository) {
+            EntryRecipientRepository entryRecipientRepository) {
         this.databases = databases;
         this.emptyReadModelPool = emptyReadModelPool;
         this.follower = follower;
@@ -71,7 +71,7 @@ class ReadModelRebuildTask implements ScheduledTask {
         this.blockWriterFactory = blockWriterFactory;
         this.projectionRepository = projectionRepository;
         this.readModelRebuildRepository = readModelRebuildRepository;
-        this.blockAudienceRepository = blockAudienceRepository;
+        this.entryRecipientRepository = entryRecipientRepository;
     }
 
     @Override
@@ -153,7 +153,7 @@ class ReadModelRebuildTask implements ScheduledTask {
         return databases.bookkeeping(() -> {
             batchOwnerRepository.lockCursor();
 
-            if (blockAudienceRepository.lastHeight(blockAudienceRepository.parties(organisation)) > height) {
+            if (entryRecipientRepository.lastHeight(entryRecipientRepository.parties(organisation)) > height) {
                 return Swap.BEHIND;
             }
             return spare.swap() ? Swap.DONE : Swap.IN_USE;

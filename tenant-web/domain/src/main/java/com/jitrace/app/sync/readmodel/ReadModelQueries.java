@@ -2,7 +2,7 @@ package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
-import com.jitrace.app.organisation.key.KeyRepository;
+import com.jitrace.app.organisation.key.OrganisationKeyRepository;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -32,7 +32,7 @@ public class ReadModelQueries {
             new QueryCache.Query<>(all -> 1_000 * all.size(), "rm_authorisation");
 
     private final Session session;
-    private final KeyRepository keyRepository;
+    private final OrganisationKeyRepository organisationKeyRepository;
     private final ItemEventRepository itemEventRepository;
     private final ItemRunRepository itemRunRepository;
     private final UnitRepository unitRepository;
@@ -41,13 +41,13 @@ public class ReadModelQueries {
     @Inject
     ReadModelQueries(
             Session session,
-            KeyRepository keyRepository,
+            OrganisationKeyRepository organisationKeyRepository,
             ItemEventRepository itemEventRepository,
             ItemRunRepository itemRunRepository,
             UnitRepository unitRepository,
             ItemRunTableRepository itemRunTableRepository) {
         this.session = session;
-        this.keyRepository = keyRepository;
+        this.organisationKeyRepository = organisationKeyRepository;
         this.itemEventRepository = itemEventRepository;
         this.itemRunRepository = itemRunRepository;
         this.unitRepository = unitRepository;
@@ -104,7 +104,7 @@ public class ReadModelQueries {
     /** Without those under which the organisation works for other brands, or that it has passed on for them. */
     public List<CertifiedAuthorisation> authorisationsForOwnGoods() {
         List<CertifiedAuthorisation> all = authorisations();
-        Set<String> own = keyRepository.parties();
+        Set<String> own = organisationKeyRepository.parties();
         Set<String> forOthers = all.stream()
                 .map(CertifiedAuthorisation::toParty)
                 .filter(own::contains)

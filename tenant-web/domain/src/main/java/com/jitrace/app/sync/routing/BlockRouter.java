@@ -40,14 +40,14 @@ public final class BlockRouter {
     private final BlockEntrySlice block;
     private final RoutedSubjectRepository subjects;
     private final RoutedGoods goods;
-    private final BlockAudienceRepository blockAudienceRepository;
+    private final EntryRecipientRepository entryRecipientRepository;
 
     public BlockRouter(
-            BlockAudienceRepository blockAudienceRepository,
+            EntryRecipientRepository entryRecipientRepository,
             RoutedGoods.Factory routedGoodsFactory,
             RoutedSubjectRepository.Factory routedSubjectRepositoryFactory,
             BlockEntrySlice block) {
-        this.blockAudienceRepository = blockAudienceRepository;
+        this.entryRecipientRepository = entryRecipientRepository;
 
         this.block = block;
         this.subjects = routedSubjectRepositoryFactory.create();
@@ -61,9 +61,10 @@ public final class BlockRouter {
                         line.statement() instanceof AdmitStatement admit ? Stream.of(admit.party()) : Stream.empty())
                 .toList());
         Set<String> receivers = new HashSet<>();
-        Map<BlockAudienceRepository.Reader, BitSet> entries = new HashMap<>();
+        Map<EntryRecipientRepository.Reader, BitSet> entries = new HashMap<>();
         for (int number = 0; number < block.entries().size(); number++) {
-            for (BlockAudienceRepository.Reader reader : readers(block.entries().get(number))) {
+            for (EntryRecipientRepository.Reader reader :
+                    readers(block.entries().get(number))) {
                 entries.computeIfAbsent(reader, first -> new BitSet()).set(number);
                 if (!reader.party().equals(block.entries().get(number).author())) {
                     receivers.add(reader.party());
@@ -72,15 +73,15 @@ public final class BlockRouter {
         }
         goods.flush();
         subjects.flush();
-        blockAudienceRepository.store(block.height(), entries);
+        entryRecipientRepository.store(block.height(), entries);
         return receivers;
     }
 
-    private List<BlockAudienceRepository.Reader> readers(EntryPosition line) {
-        Stream<BlockAudienceRepository.Reader> parties = Stream.concat(Stream.of(line.author()), others(line).stream())
-                .map(party -> new BlockAudienceRepository.Reader(party, false));
+    private List<EntryRecipientRepository.Reader> readers(EntryPosition line) {
+        Stream<EntryRecipientRepository.Reader> parties = Stream.concat(Stream.of(line.author()), others(line).stream())
+                .map(party -> new EntryRecipientRepository.Reader(party, false));
         return line.statement() instanceof RecallOrLiftStatement
-                ? Stream.concat(parties, Stream.of(new BlockAudienceRepository.Reader(line.author(), true)))
+                ? Stream.concat(parties, Stream.of(new EntryRecipientRepository.Reader(line.author(), true)))
                         .toList()
                 : parties.toList();
     }
@@ -149,22 +150,22 @@ public final class BlockRouter {
     /** Holds what each {@link BlockRouter} needs, so that its callers do not. */
     @Dependent
     public static class Factory {
-        private final BlockAudienceRepository blockAudienceRepository;
+        private final EntryRecipientRepository entryRecipientRepository;
         private final RoutedGoods.Factory routedGoodsFactory;
         private final RoutedSubjectRepository.Factory routedSubjectRepositoryFactory;
 
         @Inject
         Factory(
-                BlockAudienceRepository blockAudienceRepository,
+                EntryRecipientRepository entryRecipientRepository,
                 RoutedGoods.Factory routedGoodsFactory,
                 RoutedSubjectRepository.Factory routedSubjectRepositoryFactory) {
-            this.blockAudienceRepository = blockAudienceRepository;
+            this.entryRecipientRepository = entryRecipientRepository;
             this.routedGoodsFactory = routedGoodsFactory;
             this.routedSubjectRepositoryFactory = routedSubjectRepositoryFactory;
         }
 
         public BlockRouter create(BlockEntrySlice block) {
-            return new BlockRouter(blockAudienceRepository, routedGoodsFactory, routedSubjectRepositoryFactory, block);
+            return new BlockRouter(entryRecipientRepository, routedGoodsFactory, routedSubjectRepositoryFactory, block);
         }
     }
 }

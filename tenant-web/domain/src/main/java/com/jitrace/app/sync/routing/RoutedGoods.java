@@ -41,7 +41,7 @@ final class RoutedGoods {
 
     private final RoutedSubjectRepository subjects;
     private final ItemRunBuffer runs;
-    private final RoutedRunRepository routedRunRepository;
+    private final RoutedItemRangeRepository routedItemRangeRepository;
     private final RoutedUnitRepository routedUnitRepository;
     private final ShippedUnitRepository shippedUnitRepository;
     private final List<List<Object>> unitSteps = new ArrayList<>();
@@ -49,12 +49,12 @@ final class RoutedGoods {
     RoutedGoods(
             ReadModelQueries readModelQueries,
             ItemRunTableRepository itemRunTableRepository,
-            RoutedRunRepository routedRunRepository,
+            RoutedItemRangeRepository routedItemRangeRepository,
             RoutedUnitRepository routedUnitRepository,
             ShippedUnitRepository shippedUnitRepository,
             RoutedSubjectRepository subjects,
             BlockEntrySlice block) {
-        this.routedRunRepository = routedRunRepository;
+        this.routedItemRangeRepository = routedItemRangeRepository;
         this.routedUnitRepository = routedUnitRepository;
         this.shippedUnitRepository = shippedUnitRepository;
 
@@ -89,7 +89,7 @@ final class RoutedGoods {
             shippedUnitRepository.store(line.leaf(), within);
         }
         step(unit, movement instanceof ShipStatement ship ? ship.to() : "", line);
-        List<BatchItems> contents = routedRunRepository.itemsInUnits(within);
+        List<BatchItems> contents = routedItemRangeRepository.itemsInUnits(within);
         Set<String> parties =
                 change(contents, state -> after(movement, line.author(), state).withUnit(state.unit()));
         parties.addAll(brand);
@@ -204,7 +204,7 @@ final class RoutedGoods {
     static class Factory {
         private final ReadModelQueries readModelQueries;
         private final ItemRunTableRepository itemRunTableRepository;
-        private final RoutedRunRepository routedRunRepository;
+        private final RoutedItemRangeRepository routedItemRangeRepository;
         private final RoutedUnitRepository routedUnitRepository;
         private final ShippedUnitRepository shippedUnitRepository;
 
@@ -212,12 +212,12 @@ final class RoutedGoods {
         Factory(
                 ReadModelQueries readModelQueries,
                 ItemRunTableRepository itemRunTableRepository,
-                RoutedRunRepository routedRunRepository,
+                RoutedItemRangeRepository routedItemRangeRepository,
                 RoutedUnitRepository routedUnitRepository,
                 ShippedUnitRepository shippedUnitRepository) {
             this.readModelQueries = readModelQueries;
             this.itemRunTableRepository = itemRunTableRepository;
-            this.routedRunRepository = routedRunRepository;
+            this.routedItemRangeRepository = routedItemRangeRepository;
             this.routedUnitRepository = routedUnitRepository;
             this.shippedUnitRepository = shippedUnitRepository;
         }
@@ -226,7 +226,7 @@ final class RoutedGoods {
             return new RoutedGoods(
                     readModelQueries,
                     itemRunTableRepository,
-                    routedRunRepository,
+                    routedItemRangeRepository,
                     routedUnitRepository,
                     shippedUnitRepository,
                     subjects,

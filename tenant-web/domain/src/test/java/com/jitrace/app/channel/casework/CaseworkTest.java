@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.jitrace.app.channel.casefacts.CaseFactQueries;
 import com.jitrace.app.channel.casefacts.CaseItemGroup;
 import com.jitrace.app.channel.casefacts.CheckPlace;
+import com.jitrace.app.channel.question.CaseQuestionAnswerService;
 import com.jitrace.app.channel.question.PartnerCaseQuestion;
 import com.jitrace.app.channel.question.PartnerQuestionService;
-import com.jitrace.app.channel.question.QuestionAnswerService;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.scananalysis.CodeCopyMark;
@@ -53,7 +53,8 @@ class CaseworkTest {
     private final CaseDecisionService caseDecisionService = APPLICATION.the(CaseDecisionService.class);
     private final CaseViewService caseViewService = APPLICATION.the(CaseViewService.class);
     private final PartnerQuestionService partnerQuestionService = APPLICATION.the(PartnerQuestionService.class);
-    private final QuestionAnswerService questionAnswerService = APPLICATION.the(QuestionAnswerService.class);
+    private final CaseQuestionAnswerService caseQuestionAnswerService =
+            APPLICATION.the(CaseQuestionAnswerService.class);
 
     @Test
     void aCaseGoesFromItsAssignmentThroughThePartnersAnswerToItsDecision() {
@@ -75,9 +76,9 @@ class CaseworkTest {
                 .extracting(CaseItemGroup::items)
                 .containsExactly(new ItemNumberRange(WINE.ref(), 0, 0));
         assertThat(question.goods().lines().getFirst().places()).containsExactly(new CheckPlace("DE-HH", false));
-        assertThat(WINE.asShop(() -> questionAnswerService.answer(question.id(), "On our shelf")))
+        assertThat(WINE.asShop(() -> caseQuestionAnswerService.answer(question.id(), "On our shelf")))
                 .isEqualTo(CaseStepResult.DONE);
-        assertThat(WINE.asShop(() -> questionAnswerService.answer(question.id(), "Sold")))
+        assertThat(WINE.asShop(() -> caseQuestionAnswerService.answer(question.id(), "Sold")))
                 .isEqualTo(CaseStepResult.ALREADY_ANSWERED);
         done(() -> caseDecisionService.decide(id, CaseDecision.COPIED, "The original is at the shop"));
         APPLICATION.clock().move(Duration.ofSeconds(1));
@@ -126,10 +127,10 @@ class CaseworkTest {
                                         ::number))
                 .isZero();
         assertThatThrownBy(() -> WINE.asShop(() -> caseViewService.find(id))).isInstanceOf(AccessDeniedException.class);
-        assertThatThrownBy(() -> WINE.asBrand(() -> questionAnswerService.answer(question.id(), "In their name")))
+        assertThatThrownBy(() -> WINE.asBrand(() -> caseQuestionAnswerService.answer(question.id(), "In their name")))
                 .isInstanceOf(AccessDeniedException.class);
         assertThat(WINE.brand()
-                        .as(Role.DISTRIBUTOR, () -> questionAnswerService.answer(question.id(), "In their name")))
+                        .as(Role.DISTRIBUTOR, () -> caseQuestionAnswerService.answer(question.id(), "In their name")))
                 .isEqualTo(CaseStepResult.NOT_FOUND);
     }
 
@@ -222,7 +223,7 @@ class CaseworkTest {
         assertThat(WINE.asBrand(() -> caseworkService.addPhoto(id, TestTroubles.photo(99), "")))
                 .isEqualTo(CaseStepResult.TOO_MANY_PHOTOS);
 
-        IntStream.range(CaseworkService.PHOTOS_MAX, CaseLogRepository.ENTRIES_MAX)
+        IntStream.range(CaseworkService.PHOTOS_MAX, CaseTimelineRepository.ENTRIES_MAX)
                 .forEach(i -> done(() -> caseworkService.note(id, "note " + i)));
 
         assertThat(WINE.asBrand(() -> caseworkService.note(id, "one more"))).isEqualTo(CaseStepResult.TOO_MANY_ENTRIES);
@@ -239,7 +240,7 @@ class CaseworkTest {
     }
 
     private PartnerCaseQuestion question(String words) {
-        return WINE.asShop(() -> questionAnswerService.all(0)).stream()
+        return WINE.asShop(() -> caseQuestionAnswerService.all(0)).stream()
                 .filter(one -> one.words().equals(words))
                 .findFirst()
                 .orElseThrow();

@@ -7,8 +7,8 @@ import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportHandlingService;
 import com.jitrace.app.consumer.report.ReportFilter;
-import com.jitrace.app.consumer.report.ReportHandlingService;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportStatus;
 import com.jitrace.app.organisation.listing.ListQuery;
@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
 class ReportAlertListenerTest {
     private static final TestApplication APPLICATION = TestApplication.running();
 
-    private final ReportHandlingService reportHandlingService = APPLICATION.the(ReportHandlingService.class);
+    private final ProblemReportHandlingService problemReportHandlingService =
+            APPLICATION.the(ProblemReportHandlingService.class);
 
     @Test
     void reportsOfAnUnauthorisedShopShareOneAlertThatNamesWhoHadOrSoldTheGoods() {
@@ -71,7 +72,7 @@ class ReportAlertListenerTest {
 
         troubles.channel().asBrand(() -> {
             APPLICATION.the(CaseworkService.class).note(id, "We visit the shop");
-            return reportHandlingService.answer(report.id(), ReportStatus.CLOSED, "Thank you");
+            return problemReportHandlingService.answer(report.id(), ReportStatus.CLOSED, "Thank you");
         });
 
         assertThat(troubles.alerts(AlertKind.CONSUMER_REPORT))
@@ -88,30 +89,32 @@ class ReportAlertListenerTest {
         ReportFilter all = new ReportFilter("", "OPENED", wine.product(), "");
         long shown = APPLICATION.clock().millis();
 
-        assertThat(wine.asBrand(
-                        () -> reportHandlingService.page(all, ListQuery.page(2)).rows()))
+        assertThat(wine.asBrand(() -> problemReportHandlingService
+                        .page(all, ListQuery.page(2))
+                        .rows()))
                 .hasSize(1);
         assertThat(Stream.of("50%", first.reference(), "flooded", "没有"))
-                .extracting(text -> wine.asBrand(() -> reportHandlingService.page(
+                .extracting(text -> wine.asBrand(() -> problemReportHandlingService.page(
                                 new ReportFilter("NEW", "", wine.product(), text), ListQuery.FIRST_PAGE))
                         .total())
                 .containsExactly(1L, 1L, 51L, 0L);
 
         APPLICATION.clock().move(Duration.ofSeconds(1));
         ProblemReport unseen = troubles.report(1, ReportKind.OPENED, "after the list was shown");
-        assertThat(wine.asBrand(() -> reportHandlingService.close(List.of(first.id()), " ")))
+        assertThat(wine.asBrand(() -> problemReportHandlingService.close(List.of(first.id()), " ")))
                 .isEmpty();
-        assertThat(wine.asBrand(
-                        () -> reportHandlingService.close(reportHandlingService.unclosed(all, shown), "Thank you")))
+        assertThat(wine.asBrand(() -> problemReportHandlingService.close(
+                        problemReportHandlingService.unclosed(all, shown), "Thank you")))
                 .hasValue(51);
         assertThat(troubles.alerts(AlertKind.CONSUMER_REPORT))
                 .extracting(Alert::decision)
                 .containsExactly("");
 
-        assertThat(wine.asBrand(() -> reportHandlingService.close(List.of(first.id(), unseen.id()), "Other words")))
+        assertThat(wine.asBrand(
+                        () -> problemReportHandlingService.close(List.of(first.id(), unseen.id()), "Other words")))
                 .hasValue(1);
-        ProblemReport closed =
-                wine.asBrand(() -> reportHandlingService.find(first.id())).orElseThrow();
+        ProblemReport closed = wine.asBrand(() -> problemReportHandlingService.find(first.id()))
+                .orElseThrow();
         assertThat(List.of(closed.answer(), closed.contact())).containsExactly("Thank you", "");
 
         troubles.report(2, ReportKind.OPENED, "a new one");

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.AlertFilter;
 import com.jitrace.app.channel.alert.AlertQueries;
+import com.jitrace.app.channel.detection.AlertThresholdService;
 import com.jitrace.app.channel.detection.ThresholdDryRun;
-import com.jitrace.app.channel.detection.ThresholdService;
 import com.jitrace.app.consumer.scananalysis.AlertThresholds;
 import com.jitrace.app.consumer.scananalysis.CheckCountIncrement;
 import com.jitrace.app.consumer.scananalysis.SuspicionLevel;
@@ -146,9 +146,9 @@ class MillionChecksIT {
 
     @Test
     void aDryRunEndsInTime() {
-        ThresholdService thresholdService = APPLICATION.the(ThresholdService.class);
+        AlertThresholdService alertThresholdService = APPLICATION.the(AlertThresholdService.class);
         measure("dry run", 95, () -> {
-            ThresholdDryRun run = thresholdService.dryRun(AlertThresholds.DEFAULT);
+            ThresholdDryRun run = alertThresholdService.dryRun(AlertThresholds.DEFAULT);
             assertThat(run.checkedItems()).isGreaterThan(CHECKS / 2);
             assertThat(run.alerts()).isPositive();
         });

@@ -105,7 +105,7 @@ class ScanVerdictServiceTest {
     }
 
     private static List<VerdictState> statesInAnOutage(TestChannel channel, List<String> codes) throws Exception {
-        APPLICATION.clock().move(WarningLoadWorker.ROUND_EACH);
+        APPLICATION.clock().move(BatchWarningLoadWorker.ROUND_EACH);
         APPLICATION.loadWarnings();
         APPLICATION.forgetCaches();
         APPLICATION.clock().move(Duration.ofSeconds(2));

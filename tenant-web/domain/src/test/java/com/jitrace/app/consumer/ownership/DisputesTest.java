@@ -161,7 +161,7 @@ class DisputesTest {
     @Test
     void aFormerOwnerCannotRegisterAReturnedBottleFromHome() {
         WINE.sell(bottle);
-        OwnerRequestResult<ReceiptCodeService.ReceiptCode> oldReceipt = WINE.asShop(cheat::receiptCode);
+        OwnerRequestResult<PurchaseReceiptCodeService.ReceiptCode> oldReceipt = WINE.asShop(cheat::receiptCode);
         takeBack();
         assertThat(wording().notes()).anyMatch(note -> note.startsWith("An earlier holder may know"));
         assertThat(cheat.claim()).isEqualTo(OwnerRefusal.CODE_KNOWN.answer());

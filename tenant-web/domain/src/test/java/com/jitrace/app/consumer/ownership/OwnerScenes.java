@@ -67,15 +67,16 @@ public final class OwnerScenes {
 
     public static void newKeyIsAnnounced(TestChannel channel, TestOwner asker) {
         TestOwner.done(APPLICATION
-                .the(ItemRecoveryService.class)
+                .the(OwnerKeyRecoveryService.class)
                 .ask(asker.item(), HiddenCodes.of(asker.item().issued()), asker.key(), "receipt 17"));
-        RecoveryDecisionService recoveryDecisionService = APPLICATION.the(RecoveryDecisionService.class);
-        String id = channel.asBrand(recoveryDecisionService::all).stream()
-                .map(RecoveryDecisionService.CaseFile::request)
+        OwnerKeyRecoveryDecisionService ownerKeyRecoveryDecisionService =
+                APPLICATION.the(OwnerKeyRecoveryDecisionService.class);
+        String id = channel.asBrand(ownerKeyRecoveryDecisionService::all).stream()
+                .map(OwnerKeyRecoveryDecisionService.CaseFile::request)
                 .filter(one -> one.getNewKey().equals(asker.key()))
                 .findFirst()
                 .orElseThrow()
                 .getId();
-        TestOwner.done(channel.asBrand(() -> recoveryDecisionService.decide(id, true)));
+        TestOwner.done(channel.asBrand(() -> ownerKeyRecoveryDecisionService.decide(id, true)));
     }
 }

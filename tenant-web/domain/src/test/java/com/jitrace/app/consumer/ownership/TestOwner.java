@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public record TestOwner(String code, SecretKey secret) {
     static final TestApplication APPLICATION = TestApplication.running();
     static final TestChannel BAGS = TestChannel.of("Field bag");
-    static final HandoverService HANDING = APPLICATION.the(HandoverService.class);
+    static final OwnerHandoverService HANDING = APPLICATION.the(OwnerHandoverService.class);
     private static final AtomicInteger ITEMS = new AtomicInteger();
     private static final AtomicInteger KEYS = new AtomicInteger();
 
@@ -74,11 +74,11 @@ public record TestOwner(String code, SecretKey secret) {
     }
 
     /** Call it as the seller. */
-    OwnerRequestResult<ReceiptCodeService.ReceiptCode> receiptCode() {
-        return APPLICATION.the(ReceiptCodeService.class).issue(code, "");
+    OwnerRequestResult<PurchaseReceiptCodeService.ReceiptCode> receiptCode() {
+        return APPLICATION.the(PurchaseReceiptCodeService.class).issue(code, "");
     }
 
-    OwnerRequestResult<Long> claimByReceipt(OwnerRequestResult<ReceiptCodeService.ReceiptCode> receipt) {
+    OwnerRequestResult<Long> claimByReceipt(OwnerRequestResult<PurchaseReceiptCodeService.ReceiptCode> receipt) {
         return claim(done(receipt).url().reveal().replaceFirst(".*/", ""), "Hamburg");
     }
 
@@ -93,7 +93,7 @@ public record TestOwner(String code, SecretKey secret) {
     OwnerRequestResult<Long> claim(String hiddenCode, String region, String city) {
         OwnableItem item = item();
         return APPLICATION
-                .the(ItemClaimService.class)
+                .the(FirstOwnerClaimService.class)
                 .claim(
                         item,
                         hiddenCode,
@@ -106,7 +106,7 @@ public record TestOwner(String code, SecretKey secret) {
     public OwnerRequestResult<Long> say(OwnerSignedStatement.Kind kind) {
         OwnableItem item = item();
         return APPLICATION
-                .the(ItemFlagService.class)
+                .the(OwnerLostStolenService.class)
                 .flag(
                         item,
                         kind,
@@ -114,26 +114,26 @@ public record TestOwner(String code, SecretKey secret) {
                                 OwnerSignedStatement.signed(item.chain(), kind, item.name(), item.sequence()))));
     }
 
-    public OwnerRequest request(String act, String subject) {
+    public SignedOwnerRequest request(String act, String subject) {
         OwnableItem item = item();
-        long end = item.now() + OwnerRequest.VALID_MAX.toMillis();
-        String signed = new OwnerRequest(subject, end, "")
+        long end = item.now() + SignedOwnerRequest.VALID_MAX.toMillis();
+        String signed = new SignedOwnerRequest(subject, end, "")
                 .signed(
                         act,
                         item.chain(),
                         item.name(),
                         item.verdict().owner().orElseThrow().since().entry());
-        return new OwnerRequest(subject, end, sign(signed.getBytes(StandardCharsets.UTF_8)));
+        return new SignedOwnerRequest(subject, end, sign(signed.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** An invitation with all its signatures; the server has seen none of them. */
-    record Deal(OwnerRequest request, OwnerTransferStatement transfer) {
+    record Deal(SignedOwnerRequest request, OwnerTransferStatement transfer) {
         String invite() {
             return request.subject();
         }
 
-        HandoverService.Acceptance acceptance() {
-            return new HandoverService.Acceptance(
+        OwnerHandoverService.Acceptance acceptance() {
+            return new OwnerHandoverService.Acceptance(
                     transfer.k(),
                     transfer.accept().byInvite(),
                     transfer.accept().byTaker());
@@ -142,7 +142,7 @@ public record TestOwner(String code, SecretKey secret) {
 
     Deal deal(TestOwner invite, TestOwner taker) {
         OwnableItem item = item();
-        OwnerRequest request = request("offer", invite.key());
+        SignedOwnerRequest request = request("offer", invite.key());
         byte[] offer = DomainSeparationTag.OFFER.before(OwnerTransferStatement.Offer.signed(
                 item.chain(), invite.key(), item.name(), request.notAfter(), item.sequence()));
         byte[] accept = DomainSeparationTag.ACCEPT.before(OwnerTransferStatement.Accept.signed(

@@ -27,7 +27,8 @@ class ReportLimitsTest {
     private final String ref = brand.codes(brand.product("Bag"), 2);
     private final Databases databases = APPLICATION.the(Databases.class);
     private final ProblemReportService problemReportService = APPLICATION.the(ProblemReportService.class);
-    private final ReportHandlingService reportHandlingService = APPLICATION.the(ReportHandlingService.class);
+    private final ProblemReportHandlingService problemReportHandlingService =
+            APPLICATION.the(ProblemReportHandlingService.class);
 
     @Test
     void oneCodeDoesNotFillTheInboxAndPhotosHaveAQuota() throws IOException {
@@ -40,7 +41,7 @@ class ReportLimitsTest {
         change("UPDATE problem_report SET status = 'CLOSED' WHERE item_index = 1");
         assertThat(brand.as(
                                 Role.BRAND_USER,
-                                () -> reportHandlingService
+                                () -> problemReportHandlingService
                                         .page(ReportFilter.ALL, ListQuery.FIRST_PAGE)
                                         .rows())
                         .getFirst()
@@ -52,7 +53,7 @@ class ReportLimitsTest {
                 ProblemReportService.STORED_BYTES_MAX);
         assertThat(report(0, photo())).isEqualTo(new ProblemReportService.NotReported(List.of("report.photos-full")));
         assertThat(report(0, List.of())).isInstanceOf(ProblemReportService.Reported.class);
-        brand.as(Role.BRAND_ADMIN, () -> reportHandlingService.erase(oldest.id()));
+        brand.as(Role.BRAND_ADMIN, () -> problemReportHandlingService.erase(oldest.id()));
         assertThat(report(0, photo())).isInstanceOf(ProblemReportService.Reported.class);
     }
 
@@ -85,13 +86,13 @@ class ReportLimitsTest {
 
     private void runDueChore() {
         assertThat(isDue()).isTrue();
-        APPLICATION.the(ReportErasureTask.class).run(brand.id());
+        APPLICATION.the(ProblemReportErasureTask.class).run(brand.id());
         assertThat(isDue()).isFalse();
     }
 
     private boolean isDue() {
         ScheduledTask.Schedule schedule =
-                APPLICATION.the(ReportErasureTask.class).schedule(brand.id());
+                APPLICATION.the(ProblemReportErasureTask.class).schedule(brand.id());
         long now = APPLICATION.clock().millis();
         return databases.inTransaction(brand.id(), () -> schedule.dueAt(new ScheduledTask.Look(now, false)) <= now);
     }

@@ -47,7 +47,7 @@ class RuleFormsTest {
         RuleWording wording = new RuleWording(FILE, Texts.in(Language.ENGLISH));
         Fact fact = wording.facts().find(name).orElseThrow();
 
-        assertThat(wording.operand(fact, new OperandReader(wording).read(fact, typed)))
+        assertThat(wording.operand(fact, new RuleOperandReader(wording).read(fact, typed)))
                 .isEqualTo(shown);
     }
 

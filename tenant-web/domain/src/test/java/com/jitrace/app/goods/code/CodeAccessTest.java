@@ -43,14 +43,14 @@ class CodeAccessTest {
     @ParameterizedTest
     @CsvSource({
         "CodePurpose.APPROVED_FILE, StaticSiteWriter CodeExportJob PrintFileJob",
-        "CodePurpose.TAG_FILE, TagFileJob",
+        "CodePurpose.TAG_FILE, NfcSetupFileJob",
         "CodePurpose.TAP_CHECK, TaggedItemLookup",
         "CodePurpose.GATE_SNAPSHOT, GateSnapshotCollector",
-        ".openForCustomer(, SuppliedOriginalReader",
+        ".openForCustomer(, SupplierItemReader",
         "CodePurpose.RECALL_FILTER, RecalledCodeFinder",
         "CodePurpose.SINGLE_ITEM, PartSourceReader WaitingPartQueries",
         "CodePurpose.HIDDEN_CODE_SEARCH, HiddenCodeSearchJob",
-        "CodePurpose.EVENTS, RecordEventTask",
+        "CodePurpose.EVENTS, EpcisEventGenerationTask",
         "CodePurpose.DRAWN_LIST, CodeListWriter PartLabelPrinter",
         "CodePurpose.UNIT_CONTENTS, EpcisGoodsFinder"
     })
@@ -70,7 +70,7 @@ class CodeAccessTest {
                         "OwnableItemFinder",
                         "PartPassportFinder",
                         "PassportSubjectFinder",
-                        "ReplacementService",
+                        "WorkshopReplacementService",
                         "FirstLabelPreviewService");
         assertThat(naming("SUPPLIED_ITEMS")).containsExactlyInAnyOrder("CodeRevealService");
         assertThat(naming(".findStored("))

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.delivery.DeliveryDiscrepancyDecision;
 import com.jitrace.app.goods.delivery.DeliveryReceiptService;
-import com.jitrace.app.goods.delivery.DeliverySettlementService;
+import com.jitrace.app.goods.delivery.DiscrepancySettlementService;
 import com.jitrace.app.goods.fileimport.MovementImportService;
 import com.jitrace.app.goods.movement.command.CorrectRecordCommand;
 import com.jitrace.app.goods.movement.command.FillCasesCommand;
@@ -27,8 +27,8 @@ import com.jitrace.app.supply.assembly.BillOfMaterialView;
 import com.jitrace.app.supply.gate.SamplingPlan;
 import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.supply.receiving.DecidedScanQueries;
-import com.jitrace.app.supply.receiving.GateClearingService;
 import com.jitrace.app.supply.receiving.GateOverrideService;
+import com.jitrace.app.supply.receiving.GateReturnService;
 import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.testing.TestApplication;
@@ -87,25 +87,25 @@ class MovementRulesTest {
                 List.of(wine.code(0), wine.code(1)), List.of(wine.code(2)), List.of(), false);
         Supplier<DeliveryReceiptService.Receipt> receive = () ->
                 wine.asShop(() -> APPLICATION.the(DeliveryReceiptService.class).receive(count, HAMBURG));
-        DeliverySettlementService deliverySettlementService = APPLICATION.the(DeliverySettlementService.class);
+        DiscrepancySettlementService discrepancySettlementService = APPLICATION.the(DiscrepancySettlementService.class);
 
         assertThat(refused(wine.shop(), "COUNTED_RECEIPT receive [3]", receive))
                 .isEqualTo(new DeliveryReceiptService.NotReceived(List.of(REFUSAL)));
-        assertThat(wine.asShop(deliverySettlementService::all))
+        assertThat(wine.asShop(discrepancySettlementService::all))
                 .noneMatch(one -> one.ref().equals(wine.ref()));
         assertThat(receive.get()).isInstanceOf(DeliveryReceiptService.Received.class);
         APPLICATION.settle();
 
-        String report = wine.asShop(deliverySettlementService::all).stream()
+        String report = wine.asShop(discrepancySettlementService::all).stream()
                 .filter(one -> one.ref().equals(wine.ref()))
                 .findFirst()
                 .orElseThrow()
                 .report();
-        Supplier<DeliverySettlementService.Settlement> sendBack = () -> wine.asShop(
-                () -> deliverySettlementService.settle(report, DeliveryDiscrepancyDecision.SEND_BACK, HAMBURG));
+        Supplier<DiscrepancySettlementService.Settlement> sendBack = () -> wine.asShop(
+                () -> discrepancySettlementService.settle(report, DeliveryDiscrepancyDecision.SEND_BACK, HAMBURG));
         assertThat(refused(wine.shop(), "SETTLEMENT ship [1]", sendBack))
-                .isEqualTo(new DeliverySettlementService.NotSettled(REFUSAL));
-        assertThat(sendBack.get()).isInstanceOf(DeliverySettlementService.Settled.class);
+                .isEqualTo(new DiscrepancySettlementService.NotSettled(REFUSAL));
+        assertThat(sendBack.get()).isInstanceOf(DiscrepancySettlementService.Settled.class);
         APPLICATION.settle();
     }
 
@@ -156,11 +156,10 @@ class MovementRulesTest {
         assertThat(newest(gate).words()).isEqualTo(SENTENCE);
         WORKS.settle();
         assertThat(WORKS.holder(0)).isEmpty();
-        Supplier<GateClearingService.Outcome> sendBack = () -> WORKS.clerk(
-                GateClearingService.class,
-                gateClearingService -> gateClearingService.sendBack(WORKS.ref + "/0", "unwanted"));
+        Supplier<GateReturnService.Outcome> sendBack = () -> WORKS.clerk(
+                GateReturnService.class, gateReturnService -> gateReturnService.sendBack(WORKS.ref + "/0", "unwanted"));
         assertThat(refused(WORKS.maker, "GATE ship [1]", sendBack))
-                .isEqualTo(new GateClearingService.NotCleared(REFUSAL));
+                .isEqualTo(new GateReturnService.NotCleared(REFUSAL));
 
         assertThat(WORKS.scan(gate, WORKS.code(0))).isEqualTo("ACCEPT");
     }
@@ -174,14 +173,13 @@ class MovementRulesTest {
 
         assertThat(RULE.refusing(() -> WORKS.scan(gate, label))).isEqualTo("QUARANTINE [AGAINST_RULE]");
         String unit = newest(gate).unit().orElseThrow().id();
-        Supplier<GateClearingService.Outcome> open =
-                () -> WORKS.clerk(GateClearingService.class, gateClearingService -> gateClearingService.open(unit));
-        assertThat(refused(WORKS.maker, "GATE receive [4]", open))
-                .isEqualTo(new GateClearingService.NotCleared(REFUSAL));
+        Supplier<GateReturnService.Outcome> open =
+                () -> WORKS.clerk(GateReturnService.class, gateReturnService -> gateReturnService.open(unit));
+        assertThat(refused(WORKS.maker, "GATE receive [4]", open)).isEqualTo(new GateReturnService.NotCleared(REFUSAL));
         WORKS.settle();
         assertThat(WORKS.holder(2)).isEmpty();
 
-        assertThat(open.get()).isEqualTo(new GateClearingService.Cleared(4, 0));
+        assertThat(open.get()).isEqualTo(new GateReturnService.Cleared(4, 0));
     }
 
     @Test

@@ -21,7 +21,7 @@ import com.jitrace.app.organisation.idempotency.IdempotencyKeyState;
 import com.jitrace.app.organisation.idempotency.IdempotentAnswer;
 import com.jitrace.app.organisation.idempotency.IdempotentAnswerRepository;
 import com.jitrace.app.organisation.idempotency.IdempotentAttempt;
-import com.jitrace.app.organisation.idempotency.KeyedRequest;
+import com.jitrace.app.organisation.idempotency.IdempotentRequest;
 import com.jitrace.app.organisation.idempotency.StoredIdempotentAnswer;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.DeferredCommit;
@@ -93,8 +93,8 @@ class SaleBatcherTest {
             return new Sale(who, item, where, true, key);
         }
 
-        KeyedRequest request() {
-            return new KeyedRequest(who.organisation(), who.accountId(), key, "%064d".formatted(item));
+        IdempotentRequest request() {
+            return new IdempotentRequest(who.organisation(), who.accountId(), key, "%064d".formatted(item));
         }
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.jitrace.app.goods.outcome.MovementRefusal;
-import com.jitrace.app.goods.outcome.RecordedGoodsService;
+import com.jitrace.app.goods.outcome.SubmissionGoodsService;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.insight.stock.UnitListQueries;
 import com.jitrace.app.organisation.listing.ListQuery;
@@ -52,9 +52,9 @@ class CasePackingServiceTest {
                 .contains(tuple(100, Map.of(ref, 598L)));
         long record = newest(1).getFirst().id();
         assertThat(wine.asBrand(
-                        () -> APPLICATION.the(RecordedGoodsService.class).of(List.of(record))))
-                .isEqualTo(
-                        Map.of(record, new RecordedGoodsService.About(List.of(packed.pallet()), 1, List.of(ref), 598)));
+                        () -> APPLICATION.the(SubmissionGoodsService.class).of(List.of(record))))
+                .isEqualTo(Map.of(
+                        record, new SubmissionGoodsService.About(List.of(packed.pallet()), 1, List.of(ref), 598)));
     }
 
     @Test

@@ -65,7 +65,7 @@ class ApiKeyServiceTest {
                 .as(
                         who,
                         () -> apiKeyService.create(
-                                new KeyRequest("line", Set.of(ApiKeyScope.READ), Duration.ofDays(30))))
+                                new ApiKeySettings("line", Set.of(ApiKeyScope.READ), Duration.ofDays(30))))
                 .orElseThrow();
     }
 

@@ -6,8 +6,8 @@ import static com.jitrace.app.testing.TestPeople.signInFrom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.governance.ApplicantStatusService;
+import com.jitrace.app.governance.BrandApplicationForm;
 import com.jitrace.app.governance.BrandApplicationService;
-import com.jitrace.app.governance.BrandRequest;
 import com.jitrace.app.organisation.credential.SignInThrottle;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
@@ -61,7 +61,7 @@ class FailedSignInsTest {
         BrandApplicationService.Applied applied = (BrandApplicationService.Applied) APPLICATION
                 .the(BrandApplicationService.class)
                 .apply(
-                        new BrandRequest(
+                        new BrandApplicationForm(
                                 "Curious Ltd", "", "Curious", "curious.example", "4099001", "C", "taken@guessed", 1),
                         Optional.empty());
         assertThat(APPLICATION

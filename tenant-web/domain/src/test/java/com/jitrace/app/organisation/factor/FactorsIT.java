@@ -8,7 +8,7 @@ import com.jitrace.app.goods.code.CodeExportService;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.ApiKeyService;
-import com.jitrace.app.organisation.account.KeyRequest;
+import com.jitrace.app.organisation.account.ApiKeySettings;
 import com.jitrace.app.organisation.account.PasswordLinkService;
 import com.jitrace.app.organisation.account.PasswordResetService;
 import com.jitrace.app.organisation.account.Role;
@@ -16,8 +16,8 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.credential.SecretTokens;
-import com.jitrace.app.organisation.session.FactorRequiredException;
 import com.jitrace.app.organisation.session.RequestOrigin;
+import com.jitrace.app.organisation.session.SecondFactorRequiredException;
 import com.jitrace.app.organisation.session.UserSessionStore;
 import com.jitrace.app.supply.recall.RecallApprovalHandler;
 import com.jitrace.app.testing.TestApplication;
@@ -41,7 +41,8 @@ class FactorsIT {
     private static final String SECRET = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 
     private final SecondFactorService secondFactorService = APPLICATION.the(SecondFactorService.class);
-    private final FactorChallengeService factorChallengeService = APPLICATION.the(FactorChallengeService.class);
+    private final SecondFactorChallengeService secondFactorChallengeService =
+            APPLICATION.the(SecondFactorChallengeService.class);
 
     /** A session after the right password. */
     private record Tab(SignedInUser who, String hash) {
@@ -81,20 +82,21 @@ class FactorsIT {
         Tab other = Tab.of(first.who());
         String recovery =
                 ((SecondFactorService.Changed) addApp(first)).recoveryCodes().getFirst();
-        assertThat(other.does(() -> factorChallengeService.code(code()))).contains("factors.code-wrong");
+        assertThat(other.does(() -> secondFactorChallengeService.code(code()))).contains("factors.code-wrong");
         assertThat(other.level()).isEqualTo(SessionAssuranceService.Level.MUST_SHOW);
         assertThatThrownBy(() -> other.does(secondFactorService::renewRecoveryCodes))
-                .isInstanceOf(FactorRequiredException.class);
-        assertThat(Tab.of(ADMIN).does(() -> factorChallengeService.code(recovery)))
+                .isInstanceOf(SecondFactorRequiredException.class);
+        assertThat(Tab.of(ADMIN).does(() -> secondFactorChallengeService.code(recovery)))
                 .isPresent();
-        assertThat(other.does(() -> factorChallengeService.code(recovery.toLowerCase(Locale.ROOT))))
+        assertThat(other.does(() -> secondFactorChallengeService.code(recovery.toLowerCase(Locale.ROOT))))
                 .isEmpty();
         assertThat(other.level()).isEqualTo(SessionAssuranceService.Level.FULL);
         APPLICATION.clock().move(Duration.ofMinutes(1));
         for (int i = 0; i < 5; i++) {
-            assertThat(other.does(() -> factorChallengeService.code(recovery))).contains("factors.code-wrong");
+            assertThat(other.does(() -> secondFactorChallengeService.code(recovery)))
+                    .contains("factors.code-wrong");
         }
-        assertThat(other.does(() -> factorChallengeService.code(code()))).contains("password.wait");
+        assertThat(other.does(() -> secondFactorChallengeService.code(code()))).contains("password.wait");
     }
 
     @Test
@@ -114,29 +116,30 @@ class FactorsIT {
                 () -> APPLICATION.the(CodeDownloadService.class).link(request),
                 () -> APPLICATION
                         .the(ApiKeyService.class)
-                        .create(new KeyRequest("k", Set.of(ApiKeyScope.ALL), Duration.ofDays(1))),
+                        .create(new ApiKeySettings("k", Set.of(ApiKeyScope.ALL), Duration.ofDays(1))),
                 () -> APPLICATION.the(TeamService.class).invite("x@factors", "X", Set.of(Role.CLERK)),
                 () -> APPLICATION.the(PasswordResetService.class).helpColleague(ADMIN.accountId()),
                 secondFactorService::renewRecoveryCodes);
-        steps.forEach(step -> assertThatThrownBy(() -> tab.does(step)).isInstanceOf(FactorRequiredException.class));
+        steps.forEach(
+                step -> assertThatThrownBy(() -> tab.does(step)).isInstanceOf(SecondFactorRequiredException.class));
         assertThat(APPLICATION.the(RecallApprovalHandler.class).needsRecentFactor())
                 .isTrue();
-        assertThat(tab.does(() -> factorChallengeService.code(code()))).isEmpty();
+        assertThat(tab.does(() -> secondFactorChallengeService.code(code()))).isEmpty();
         steps.forEach(tab::does);
         APPLICATION.settle();
     }
 
     @Test
     void anOrganisationRequiresItAndAHelpersLinkBeginsAnew() {
-        FactorPolicyService factorPolicyService = APPLICATION.the(FactorPolicyService.class);
+        SecondFactorPolicyService secondFactorPolicyService = APPLICATION.the(SecondFactorPolicyService.class);
         Tab admin = Tab.of(TestOrganisation.partner(APPLICATION, "Strict").person(Role.DISTRIBUTOR));
         Tab clerk = Tab.of(TestPeople.colleague(admin.who(), "clerk@strict", Role.CLERK));
         assertThat(List.of(
-                        admin.does(() -> factorPolicyService.require(true)),
-                        admin.does(factorPolicyService::isRequired)))
+                        admin.does(() -> secondFactorPolicyService.require(true)),
+                        admin.does(secondFactorPolicyService::isRequired)))
                 .containsOnly(false);
         addApp(admin);
-        admin.does(() -> factorPolicyService.require(true));
+        admin.does(() -> secondFactorPolicyService.require(true));
         assertThat(clerk.level()).isEqualTo(SessionAssuranceService.Level.MUST_ADD);
         addApp(clerk);
         String app = clerk.does(secondFactorService::own).getFirst().id();
@@ -144,7 +147,7 @@ class FactorsIT {
                 .isEqualTo(new SecondFactorService.NotChanged("factors.last"));
         assertThat(admin.does(() -> secondFactorService.remove(app)))
                 .isEqualTo(new SecondFactorService.NotChanged("factors.unknown"));
-        assertThatThrownBy(() -> clerk.does(() -> factorPolicyService.require(false)))
+        assertThatThrownBy(() -> clerk.does(() -> secondFactorPolicyService.require(false)))
                 .isInstanceOf(AccessDeniedException.class);
         PasswordResetService.Link link = (PasswordResetService.Link) admin.does(() -> APPLICATION
                 .the(PasswordResetService.class)

@@ -33,7 +33,7 @@ class IdempotencyKeyServiceTest {
     private final Databases databases = APPLICATION.the(Databases.class);
     private final IdempotencyKeyService keys = APPLICATION.the(IdempotencyKeyService.class);
     private final String key = "k" + UUID.randomUUID();
-    private final KeyedRequest request = new KeyedRequest(BRAND, "a".repeat(32), key, "0".repeat(64));
+    private final IdempotentRequest request = new IdempotentRequest(BRAND, "a".repeat(32), key, "0".repeat(64));
 
     @Test
     void workKeyAndAnswerAreCommittedTogether() {
@@ -114,11 +114,11 @@ class IdempotencyKeyServiceTest {
     @Test
     void aKeyBelongsToOneRequestOfOneAccountAndDiffersInCase() {
         answer(keys, request);
-        assertThat(keys.open(new KeyedRequest(BRAND, request.accountId(), key, "1".repeat(64))))
+        assertThat(keys.open(new IdempotentRequest(BRAND, request.accountId(), key, "1".repeat(64))))
                 .isEqualTo(new IdempotencyKeyState.Conflict());
-        begin(keys, new KeyedRequest(BRAND, "b".repeat(32), key, request.hash()))
+        begin(keys, new IdempotentRequest(BRAND, "b".repeat(32), key, request.hash()))
                 .close();
-        begin(keys, new KeyedRequest(BRAND, request.accountId(), key.toUpperCase(Locale.ROOT), request.hash()))
+        begin(keys, new IdempotentRequest(BRAND, request.accountId(), key.toUpperCase(Locale.ROOT), request.hash()))
                 .close();
     }
 
@@ -137,13 +137,13 @@ class IdempotencyKeyServiceTest {
                 databases, APPLICATION.clock(), APPLICATION.the(IdempotencyKeyRepository.class));
     }
 
-    private static IdempotentAttempt begin(IdempotencyKeyService node, KeyedRequest request) {
+    private static IdempotentAttempt begin(IdempotencyKeyService node, IdempotentRequest request) {
         IdempotencyKeyState state = node.open(request);
         assertThat(state).isInstanceOf(IdempotencyKeyState.Unused.class);
         return ((IdempotencyKeyState.Unused) state).attempt();
     }
 
-    private static boolean answer(IdempotencyKeyService node, KeyedRequest request) {
+    private static boolean answer(IdempotencyKeyService node, IdempotentRequest request) {
         try (IdempotentAttempt attempt = begin(node, request)) {
             attempt.finish(CREATED);
         }

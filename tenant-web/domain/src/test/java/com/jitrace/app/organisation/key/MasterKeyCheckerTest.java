@@ -27,7 +27,7 @@ class MasterKeyCheckerTest {
                 new KeyEncryptionKey(other),
                 Clock.systemUTC(),
                 new SecureRandom(),
-                application.the(KeyRepository.class));
+                application.the(OrganisationKeyRepository.class));
         assertThatIllegalStateException()
                 .isThrownBy(new MasterKeyChecker(databases, organisationDirectory, wrong)::check)
                 .withMessageContaining("does not open; is JITRACE_KEK_FILE the file it was made with?");

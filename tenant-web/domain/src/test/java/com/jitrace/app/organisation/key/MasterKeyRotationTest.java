@@ -159,7 +159,11 @@ class MasterKeyRotationTest {
         APPLICATION.clock().move(Duration.ofSeconds(1));
         new MasterKeyRotation(
                         databases,
-                        new Keyring(key, APPLICATION.clock(), new SecureRandom(), APPLICATION.the(KeyRepository.class)),
+                        new Keyring(
+                                key,
+                                APPLICATION.clock(),
+                                new SecureRandom(),
+                                APPLICATION.the(OrganisationKeyRepository.class)),
                         new SecretSealer(key, new SecureRandom()),
                         APPLICATION.clock(),
                         APPLICATION.the(MasterKeyUsageQueries.class))

@@ -9,9 +9,9 @@ import com.jitrace.app.channel.inspection.SellerInspectionService;
 import com.jitrace.app.goods.code.CodeExportService;
 import com.jitrace.app.governance.AdmissionService;
 import com.jitrace.app.governance.ApplicantStatusService;
-import com.jitrace.app.governance.ApplicationDecisionService;
+import com.jitrace.app.governance.BrandApplicationDecisionService;
+import com.jitrace.app.governance.BrandApplicationForm;
 import com.jitrace.app.governance.BrandApplicationService;
-import com.jitrace.app.governance.BrandRequest;
 import com.jitrace.app.organisation.account.AccountMailSettings;
 import com.jitrace.app.organisation.account.MailPreferenceService;
 import com.jitrace.app.organisation.account.PasswordLinkService;
@@ -217,15 +217,16 @@ class MailIT {
 
     @Test
     void anApplicantGetsThePageAndTheDecision() {
-        ApplicationDecisionService applicationDecisionService = APPLICATION.the(ApplicationDecisionService.class);
+        BrandApplicationDecisionService brandApplicationDecisionService =
+                APPLICATION.the(BrandApplicationDecisionService.class);
         TestOrganisation operators = TestOrganisation.operator(APPLICATION);
         String first = apply();
-        operators.as(Role.OPERATOR, () -> applicationDecisionService.decline(first));
+        operators.as(Role.OPERATOR, () -> brandApplicationDecisionService.decline(first));
         assertThat(last("jana@post.example").subject()).contains("declined");
         String second = apply();
         operators.as(
                 Role.OPERATOR,
-                () -> applicationDecisionService.propose(
+                () -> brandApplicationDecisionService.propose(
                         second,
                         new AdmissionService.Grant(
                                 10,
@@ -244,7 +245,7 @@ class MailIT {
         APPLICATION
                 .the(BrandApplicationService.class)
                 .apply(
-                        new BrandRequest(
+                        new BrandApplicationForm(
                                 "Ostwind GmbH", "", "Ostwind", "ostwind.example", "4099002", "Jana", "jana@post", 10),
                         MailRecipient.read("jana@post.example", Language.ENGLISH));
         return APPLICATION

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.ApiKeyService;
-import com.jitrace.app.organisation.account.KeyRequest;
+import com.jitrace.app.organisation.account.ApiKeySettings;
 import com.jitrace.app.organisation.account.PasswordResetService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -102,7 +102,7 @@ class SignOnServiceIT {
                         namesake,
                         () -> APPLICATION
                                 .the(ApiKeyService.class)
-                                .create(new KeyRequest("k", Set.of(ApiKeyScope.ALL), Duration.ofDays(1)))))
+                                .create(new ApiKeySettings("k", Set.of(ApiKeyScope.ALL), Duration.ofDays(1)))))
                 .isInstanceOf(AccessDeniedException.class);
         assertThat(BRAND.as(
                         Role.BRAND_ADMIN,

@@ -65,8 +65,8 @@ class AssemblyServiceTest {
                 assemblyService -> assemblyService.scrap(List.of(works.code(0)), "torn", PLACE)));
         assertThat(works.as(
                                 Role.AUDITOR,
-                                FinalCheckService.class,
-                                finalCheckService -> finalCheckService.steps(works.ref, 0))
+                                FinalInspectionService.class,
+                                finalInspectionService -> finalInspectionService.steps(works.ref, 0))
                         .getFirst()
                         .words())
                 .isEqualTo("torn");
@@ -192,9 +192,10 @@ class AssemblyServiceTest {
     private List<String> check(String code) {
         return works
                 .clerk(
-                        FinalCheckService.class,
-                        finalCheckService ->
-                                finalCheckService.release(List.of(code), "").refusals())
+                        FinalInspectionService.class,
+                        finalInspectionService -> finalInspectionService
+                                .release(List.of(code), "")
+                                .refusals())
                 .stream()
                 .map(MovementRefusal::code)
                 .toList();

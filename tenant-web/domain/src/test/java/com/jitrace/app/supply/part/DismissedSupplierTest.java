@@ -26,9 +26,10 @@ class DismissedSupplierTest {
     @ValueSource(booleans = {false, true})
     void getsNoLaterSpecificationNoLaterDrawingAndNoList(boolean partnershipEnds) throws IOException {
         String earlier = specifyWithDrawing("earlier");
-        assertThat(works.<CodeDrawService, Object>supplier(
-                        CodeDrawService.class, codeDrawService -> codeDrawService.fetch(works.ref)))
-                .isInstanceOf(CodeDrawService.Fetched.class);
+        assertThat(works.<SupplierCodeOrderService, Object>supplier(
+                        SupplierCodeOrderService.class,
+                        supplierCodeOrderService -> supplierCodeOrderService.fetch(works.ref)))
+                .isInstanceOf(SupplierCodeOrderService.Fetched.class);
         if (partnershipEnds) {
             works.admin(
                     PartnershipEndService.class,
@@ -50,9 +51,10 @@ class DismissedSupplierTest {
                 .isEqualTo(2);
         assertThat(drawing(earlier)).isPresent();
         assertThat(drawing(later)).isEmpty();
-        assertThat(works.<CodeDrawService, Object>supplier(
-                        CodeDrawService.class, codeDrawService -> codeDrawService.fetch(works.ref)))
-                .isEqualTo(new CodeDrawService.NotFetched("part.not-authorised-now"));
+        assertThat(works.<SupplierCodeOrderService, Object>supplier(
+                        SupplierCodeOrderService.class,
+                        supplierCodeOrderService -> supplierCodeOrderService.fetch(works.ref)))
+                .isEqualTo(new SupplierCodeOrderService.NotFetched("part.not-authorised-now"));
     }
 
     private Optional<PartFileService.Shown> drawing(String hash) {

@@ -20,12 +20,12 @@ import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.gate.SamplingPlan;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.purchasing.PartOrderService.Outcome;
-import com.jitrace.app.supply.quality.ClaimAnswerService;
 import com.jitrace.app.supply.quality.FaultDescription;
 import com.jitrace.app.supply.quality.FaultSeverity;
-import com.jitrace.app.supply.quality.NoticeHandlingService;
+import com.jitrace.app.supply.quality.QualityClaimAnswerService;
 import com.jitrace.app.supply.quality.QualityClaimService;
 import com.jitrace.app.supply.quality.QualityClaimView;
+import com.jitrace.app.supply.quality.QualityNoticeHandlingService;
 import com.jitrace.app.supply.quality.QualityNoticeService;
 import com.jitrace.app.supply.receiving.GateOverrideService;
 import com.jitrace.app.supply.receiving.PartHoldService;
@@ -159,10 +159,10 @@ class PartOrderServiceTest {
         String id = claim(notice).id();
         order("E", 1, 1);
         TestOrganisation.partner(works.application, "Rival", works.maker).as(Role.SUPPLIER, () -> {
-            ClaimAnswerService claims = works.application.the(ClaimAnswerService.class);
+            QualityClaimAnswerService claims = works.application.the(QualityClaimAnswerService.class);
             PartOrderService orders = works.application.the(PartOrderService.class);
             assertThat(claims.read(id)).isEmpty();
-            assertThat(claims.answer(id, false, "not ours")).isEqualTo(ClaimAnswerService.Outcome.NOT_OPEN);
+            assertThat(claims.answer(id, false, "not ours")).isEqualTo(QualityClaimAnswerService.Outcome.NOT_OPEN);
             assertThat(orders.promise(key("E"), today)).isEqualTo(Outcome.NOT_OPEN);
             assertThat(List.of(
                             claims.all(),
@@ -172,21 +172,22 @@ class PartOrderServiceTest {
             return true;
         });
         assertThat(claim(notice).state()).isEqualTo(QualityClaimView.State.SENT);
-        assertThat(works.supplier(ClaimAnswerService.class, it -> it.read(id))
+        assertThat(works.supplier(QualityClaimAnswerService.class, it -> it.read(id))
                         .orElseThrow()
                         .items())
                 .isEqualTo(works.ref + "/0-8");
         assertThat(claim(notice).state()).isEqualTo(QualityClaimView.State.READ);
-        works.supplier(ClaimAnswerService.class, it -> it.answer(id, true, "a worn mould"));
-        works.supplier(ClaimAnswerService.class, it -> it.answer(id, false, "on second thought"));
+        works.supplier(QualityClaimAnswerService.class, it -> it.answer(id, true, "a worn mould"));
+        works.supplier(QualityClaimAnswerService.class, it -> it.answer(id, false, "on second thought"));
         assertThat(claim(notice).state()).isEqualTo(QualityClaimView.State.ACCEPTED);
         assertThat(works.admin(QualityClaimService.class, QualityClaimService::standings)
                         .get(notice))
                 .extracting(QualityClaimService.Standing::state)
                 .containsExactly(QualityClaimView.State.ACCEPTED);
         works.admin(
-                NoticeHandlingService.class, noticeHandlingService -> noticeHandlingService.close(notice, "replaced"));
-        assertThat(works.supplier(ClaimAnswerService.class, ClaimAnswerService::all)
+                QualityNoticeHandlingService.class,
+                qualityNoticeHandlingService -> qualityNoticeHandlingService.close(notice, "replaced"));
+        assertThat(works.supplier(QualityClaimAnswerService.class, QualityClaimAnswerService::all)
                         .getFirst()
                         .state())
                 .isEqualTo(QualityClaimView.State.SETTLED);

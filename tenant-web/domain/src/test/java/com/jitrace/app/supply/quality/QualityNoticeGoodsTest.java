@@ -30,9 +30,9 @@ class QualityNoticeGoodsTest {
     @Test
     void aLotIsHeldAsAWholeAndItemsStretchByStretch() {
         String lot = "0123456789abcdef0123456789abcdef";
-        assertThat(NoticeHandlingService.targets(new QualityNoticeGoods(lot, stretches("7F3KQ/0-3"))))
+        assertThat(QualityNoticeHandlingService.targets(new QualityNoticeGoods(lot, stretches("7F3KQ/0-3"))))
                 .containsExactly(PartHold.Target.ofLot(lot));
-        assertThat(NoticeHandlingService.targets(goods("7F3KQ/0-3", "7F3KQ/9-9")))
+        assertThat(QualityNoticeHandlingService.targets(goods("7F3KQ/0-3", "7F3KQ/9-9")))
                 .containsExactly(PartHold.Target.ofItems("7F3KQ", 0, 3), PartHold.Target.ofItems("7F3KQ", 9, 9));
     }
 

@@ -10,15 +10,15 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.decision.GateRefusalReason;
+import com.jitrace.app.supply.decision.GateScanInput;
 import com.jitrace.app.supply.decision.GateVerdictKind;
-import com.jitrace.app.supply.decision.ScanRequest;
 import com.jitrace.app.supply.gate.SamplingPlan;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.hold.StandardHoldReasons;
 import com.jitrace.app.supply.purchasing.PartReturnService;
 import com.jitrace.app.supply.purchasing.SupplierRatingFigures;
 import com.jitrace.app.supply.purchasing.SupplierRatingQueries;
-import com.jitrace.app.supply.recall.ContentRecallService;
+import com.jitrace.app.supply.recall.AssemblyRecallService;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestWorks;
@@ -71,7 +71,7 @@ class GateLivesIT {
     @Test
     void noPartIsInWithoutAnAcceptingDecisionAndStockDecisionsAndChainAgree() {
         make();
-        IntStream.range(0, PARTS / 50).forEach(early -> scan(chance.nextInt(LOOSE), "", ScanRequest.Offline.NOTHING));
+        IntStream.range(0, PARTS / 50).forEach(early -> scan(chance.nextInt(LOOSE), "", GateScanInput.Offline.NOTHING));
         assertThat(in.isEmpty()).as("nothing is shipped yet").isTrue();
         works.ship(0, PARTS - 1);
         for (int round = 0; round < ROUNDS; round++) {
@@ -117,16 +117,16 @@ class GateLivesIT {
 
     private void live(int index) {
         switch (chance.nextInt(13)) {
-            case 0, 1 -> scan(index, THICK, ScanRequest.Offline.NOTHING);
-            case 2 -> scan(index, GOOD, ScanRequest.Offline.NOTHING);
-            case 3 -> scan(index, "", ScanRequest.Offline.LET_IN);
-            case 4 -> scan(index, "", ScanRequest.Offline.PUT_ASIDE);
+            case 0, 1 -> scan(index, THICK, GateScanInput.Offline.NOTHING);
+            case 2 -> scan(index, GOOD, GateScanInput.Offline.NOTHING);
+            case 3 -> scan(index, "", GateScanInput.Offline.LET_IN);
+            case 4 -> scan(index, "", GateScanInput.Offline.PUT_ASIDE);
             case 5 -> byTwoClerks(index);
             case 6 -> holdOrLift(index);
             case 7, 8 -> letIn(index);
             case 9 -> sendBack(index);
             case 10 -> open(index);
-            default -> scan(index, "", ScanRequest.Offline.NOTHING);
+            default -> scan(index, "", GateScanInput.Offline.NOTHING);
         }
     }
 
@@ -143,7 +143,7 @@ class GateLivesIT {
         return !bad.get(index) && !recalled.get(index) && !holds.containsKey(index) && !sentBack.get(index);
     }
 
-    private void scan(int index, String thickness, ScanRequest.Offline offline) {
+    private void scan(int index, String thickness, GateScanInput.Offline offline) {
         if (thickness.equals(THICK)) {
             bad.set(index);
         }
@@ -155,13 +155,13 @@ class GateLivesIT {
                         TestWorks.request(thickness.isEmpty() ? label(index) : works.code(index), thickness, offline)));
     }
 
-    private GateScanService.Answer answer(Role role, String gate, ScanRequest scan) {
+    private GateScanService.Answer answer(Role role, String gate, GateScanInput scan) {
         return works.as(role, GateScanService.class, gateScanService -> gateScanService.scan(gate, List.of(scan)))
                 .getFirst();
     }
 
     private void byTwoClerks(int index) {
-        ScanRequest scan = ScanRequest.of(label(index));
+        GateScanInput scan = GateScanInput.of(label(index));
         CompletableFuture<GateScanService.Answer> other =
                 CompletableFuture.supplyAsync(() -> answer(Role.BRAND_USER, gates.getLast(), scan));
         note(index, answer(Role.CLERK, gates.getFirst(), scan));
@@ -223,18 +223,18 @@ class GateLivesIT {
 
     private void sendBack(int index) {
         if (works.clerk(
-                        GateClearingService.class,
-                        gateClearingService -> gateClearingService.sendBack(
+                        GateReturnService.class,
+                        gateReturnService -> gateReturnService.sendBack(
                                 packed.get(index) ? label(index) : works.ref + "/" + index, "not wanted"))
-                instanceof GateClearingService.Cleared) {
+                instanceof GateReturnService.Cleared) {
             together(index).forEach(sentBack::set);
         }
     }
 
     private void open(int index) {
         if (packed.get(index)
-                && works.clerk(GateClearingService.class, gateClearingService -> gateClearingService.open(label(index)))
-                        instanceof GateClearingService.Cleared opened) {
+                && works.clerk(GateReturnService.class, gateReturnService -> gateReturnService.open(label(index)))
+                        instanceof GateReturnService.Cleared opened) {
             int[] good = together(index).filter(this::isGood).toArray();
             assertThat(opened.in()).isIn(0, good.length);
             Arrays.stream(good).limit(opened.in()).forEach(part -> cameIn(part, true));
@@ -250,10 +250,10 @@ class GateLivesIT {
         accountService.open(works.maker.id(), login, "Second", "a password of a test", Set.of(Role.BRAND_ADMIN));
         for (int index = first; index < first + IN_A_CASE; index++) {
             String code = works.code(index);
-            ContentRecallService.Asked asked = (ContentRecallService.Asked) works.admin(
-                    ContentRecallService.class,
-                    contentRecallService ->
-                            contentRecallService.ask(code, new RecallNotice("brittle", "send it back")));
+            AssemblyRecallService.Asked asked = (AssemblyRecallService.Asked) works.admin(
+                    AssemblyRecallService.class,
+                    assemblyRecallService ->
+                            assemblyRecallService.ask(code, new RecallNotice("brittle", "send it back")));
             asked.approvalIds()
                     .forEach(id -> works.application.as(
                             accountService.byLogin(login).orElseThrow(),
@@ -266,11 +266,11 @@ class GateLivesIT {
     private void everyGoodPartComesIn() {
         for (int index = 0; index < PARTS; index++) {
             if (packed.get(index) && isGood(index) && !in.get(index)) {
-                note(index, answer(Role.CLERK, gates.getFirst(), ScanRequest.of(label(index))));
+                note(index, answer(Role.CLERK, gates.getFirst(), GateScanInput.of(label(index))));
                 open(index);
             }
             if (!in.get(index)) {
-                scan(index, GOOD, ScanRequest.Offline.NOTHING);
+                scan(index, GOOD, GateScanInput.Offline.NOTHING);
             }
             assertThat(in.get(index) || !isGood(index))
                     .as("seed %d: good part %d is in", SEED, index)

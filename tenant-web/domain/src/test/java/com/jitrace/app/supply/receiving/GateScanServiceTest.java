@@ -14,9 +14,9 @@ import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.decision.GateRefusalReason;
+import com.jitrace.app.supply.decision.GateScanInput;
 import com.jitrace.app.supply.decision.GateVerdictKind;
 import com.jitrace.app.supply.decision.PartState;
-import com.jitrace.app.supply.decision.ScanRequest;
 import com.jitrace.app.supply.gate.SamplingPlan;
 import com.jitrace.app.supply.part.CaseLabelService;
 import com.jitrace.app.supply.purchasing.PartReturnService;
@@ -100,10 +100,9 @@ class GateScanServiceTest {
         assertThat(part.findings())
                 .singleElement()
                 .matches(one -> one.byMaker() && one.deviation().found().equals("2.61 mm"));
-        assertThat(sendBack(part.goods(), " ")).isEqualTo(new GateClearingService.NotCleared("receiving.words"));
-        assertThat(sendBack(part.goods(), "too thick")).isEqualTo(new GateClearingService.Cleared(0, 1));
-        assertThat(sendBack(part.goods(), "again"))
-                .isEqualTo(new GateClearingService.NotCleared("receiving.not-lying"));
+        assertThat(sendBack(part.goods(), " ")).isEqualTo(new GateReturnService.NotCleared("receiving.words"));
+        assertThat(sendBack(part.goods(), "too thick")).isEqualTo(new GateReturnService.Cleared(0, 1));
+        assertThat(sendBack(part.goods(), "again")).isEqualTo(new GateReturnService.NotCleared("receiving.not-lying"));
         WORKS.settle();
         long shipment = WORKS.read(() -> Sql.of("SELECT outbox_id FROM receiving_part WHERE item_index = 10")
                 .number(TestApplication.running().the(Session.class)));
@@ -161,7 +160,7 @@ class GateScanServiceTest {
                                 .rows())
                 .getFirst()
                 .goods();
-        works.clerk(GateClearingService.class, gateClearingService -> gateClearingService.open(unit));
+        works.clerk(GateReturnService.class, gateReturnService -> gateReturnService.open(unit));
         String part = works.clerk(
                         WaitingPartQueries.class,
                         waitingPartQueries -> waitingPartQueries
@@ -185,9 +184,8 @@ class GateScanServiceTest {
         assertThat(works.holder(1)).isEqualTo(works.makerParty);
     }
 
-    private static GateClearingService.Outcome sendBack(String goods, String words) {
-        return WORKS.clerk(
-                GateClearingService.class, gateClearingService -> gateClearingService.sendBack(goods, words));
+    private static GateReturnService.Outcome sendBack(String goods, String words) {
+        return WORKS.clerk(GateReturnService.class, gateReturnService -> gateReturnService.sendBack(goods, words));
     }
 
     private static void takeBack(String words) {
@@ -204,8 +202,8 @@ class GateScanServiceTest {
         String gate = deliver(20, 29, new SamplingPlan(SamplingPlan.Plan.EVERY, 5));
         IntStream.range(20, 27)
                 .forEach(index ->
-                        WORKS.scan(gate, TestWorks.request(WORKS.code(index), "", ScanRequest.Offline.LET_IN)));
-        WORKS.scan(gate, TestWorks.request(WORKS.code(27), "", ScanRequest.Offline.PUT_ASIDE));
+                        WORKS.scan(gate, TestWorks.request(WORKS.code(index), "", GateScanInput.Offline.LET_IN)));
+        WORKS.scan(gate, TestWorks.request(WORKS.code(27), "", GateScanInput.Offline.PUT_ASIDE));
         assertThat(errands(gate))
                 .containsOnly(
                         Map.entry(WORKS.code(20), PartState.MEASURE),
@@ -256,9 +254,9 @@ class GateScanServiceTest {
         WORKS.measure(gate, 42, GOOD);
         assertThat(WORKS.scan(gate, cases.get(1))).isEqualTo(TOO_THICK);
         String second = lying(cases.get(1)).goods();
-        GateClearingService.Outcome opened =
-                WORKS.clerk(GateClearingService.class, gateClearingService -> gateClearingService.open(second));
-        assertThat(opened).isEqualTo(new GateClearingService.Cleared(9, 1));
+        GateReturnService.Outcome opened =
+                WORKS.clerk(GateReturnService.class, gateReturnService -> gateReturnService.open(second));
+        assertThat(opened).isEqualTo(new GateReturnService.Cleared(9, 1));
         assertThat(WORKS.scan(gate, WORKS.code(41))).isEqualTo(TOO_THICK);
         sendBack(lying(cases.get(2)).goods(), "wet");
         takeBack("wet");

@@ -93,7 +93,7 @@ class ImportingRecordsTest {
         return works.supplier(
                 FileImportService.class,
                 fileImportService -> Assertions.assertDoesNotThrow(
-                        () -> fileImportService.upload(RecordImporter.KIND, file, ImportOptions.NONE)));
+                        () -> fileImportService.upload(PartRecordImporter.KIND, file, ImportOptions.NONE)));
     }
 
     private static ImportFileCheck look(TestWorks works, String id) {

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.lot.MaterialRepository;
+import com.jitrace.app.goods.lot.MaterialUnitRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -55,10 +55,13 @@ class MillionPartsIT {
                 DATABASES,
                 references,
                 model,
-                APPLICATION.the(MaterialRepository.class),
+                APPLICATION.the(MaterialUnitRepository.class),
                 APPLICATION.the(PartQueries.class));
         kinship = new AssemblyLinkFinder(
-                DATABASES, references, APPLICATION.the(MaterialRepository.class), APPLICATION.the(PartQueries.class));
+                DATABASES,
+                references,
+                APPLICATION.the(MaterialUnitRepository.class),
+                APPLICATION.the(PartQueries.class));
         DATABASES.of(MAKER, session -> fill(session));
         // updates the table statistics, which the server would do only some seconds after so many new rows
         DATABASES.of(MAKER, session -> {

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.trace;
 
-import com.jitrace.app.goods.lot.MaterialRepository;
+import com.jitrace.app.goods.lot.MaterialUnitRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.BatchOwnerRepository;
@@ -24,7 +24,7 @@ public final class Relations {
         this.assemblyLinkFinder = new AssemblyLinkFinder(
                 databases,
                 batchOwnerRepository,
-                TestApplication.running().the(MaterialRepository.class),
+                TestApplication.running().the(MaterialUnitRepository.class),
                 TestApplication.running().the(PartQueries.class));
     }
 

@@ -1,8 +1,8 @@
 package com.jitrace.app.sync.outbox;
 
 import com.jitrace.app.organisation.event.EventPublisher;
-import com.jitrace.app.organisation.key.KeyRepository;
 import com.jitrace.app.organisation.key.Keyring;
+import com.jitrace.app.organisation.key.OrganisationKeyRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -23,8 +23,8 @@ final class TestSenders {
                 chain,
                 clock,
                 new SecureRandom(),
-                application.the(HeldDecisionService.class),
-                TestApplication.running().the(KeyRepository.class),
+                application.the(PendingCountersignatureService.class),
+                TestApplication.running().the(OrganisationKeyRepository.class),
                 TestApplication.running().the(OutboxRepository.class));
         BatchOutcomeRecorder batchOutcomeRecorder = new BatchOutcomeRecorder(
                 databases,

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.routing.BlockAudienceRepository;
+import com.jitrace.app.sync.routing.EntryRecipientRepository;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.chain.gateway.ChainGateway;
@@ -98,7 +98,7 @@ class ProjectionBarrierTest {
     }
 
     private void shipToShop(long height) {
-        barrier.routed(height, Map.of(SHOP, new BlockAudienceRepository.Share(height, true)));
+        barrier.routed(height, Map.of(SHOP, new EntryRecipientRepository.Share(height, true)));
     }
 
     private void pass(OrganisationId organisation, long height) {

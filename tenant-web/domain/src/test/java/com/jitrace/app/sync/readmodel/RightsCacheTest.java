@@ -2,7 +2,7 @@ package com.jitrace.app.sync.readmodel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.organisation.key.KeyRepository;
+import com.jitrace.app.organisation.key.OrganisationKeyRepository;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.testing.TestApplication;
 import java.util.List;
@@ -21,7 +21,7 @@ class RightsCacheTest {
         Told() {
             super(
                     bean(Session.class),
-                    bean(KeyRepository.class),
+                    bean(OrganisationKeyRepository.class),
                     bean(ItemEventRepository.class),
                     bean(ItemRunRepository.class),
                     bean(UnitRepository.class),

@@ -1,7 +1,7 @@
 package com.jitrace.app.start.demo;
 
 import com.jitrace.app.governance.AuthorisationService;
-import com.jitrace.app.supply.part.AllotmentService;
+import com.jitrace.app.supply.part.CodeAllotmentService;
 import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -16,13 +16,13 @@ class DemoAllotments {
     static final long ALLOTTED_CODES = 1_000;
 
     private final AuthorisationService authorisationService;
-    private final AllotmentService allotmentService;
+    private final CodeAllotmentService codeAllotmentService;
     private final Clock clock;
 
     @Inject
-    DemoAllotments(AuthorisationService authorisationService, AllotmentService allotmentService, Clock clock) {
+    DemoAllotments(AuthorisationService authorisationService, CodeAllotmentService codeAllotmentService, Clock clock) {
         this.authorisationService = authorisationService;
-        this.allotmentService = allotmentService;
+        this.codeAllotmentService = codeAllotmentService;
         this.clock = clock;
     }
 
@@ -33,8 +33,8 @@ class DemoAllotments {
             DemoGoodsJourney.ChainWait done) {
         done.untilFinal(cast.brand(), authorisationService.authorise(supplier, scope(products)));
         for (String part : List.of(products.bottle(), products.cork())) {
-            done.until(
-                    () -> allotmentService.grant(supplier, part, ALLOTTED_CODES) instanceof AllotmentService.Granted);
+            done.until(() ->
+                    codeAllotmentService.grant(supplier, part, ALLOTTED_CODES) instanceof CodeAllotmentService.Granted);
         }
     }
 

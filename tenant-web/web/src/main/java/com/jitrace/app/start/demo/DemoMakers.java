@@ -8,7 +8,7 @@ import com.jitrace.app.goods.catalogue.ProductService;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.supply.assembly.BillOfMaterialService;
 import com.jitrace.app.supply.assembly.BillOfMaterialView;
-import com.jitrace.app.supply.part.AllotmentService;
+import com.jitrace.app.supply.part.CodeAllotmentService;
 import com.jitrace.app.supply.part.SpecificationService;
 import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.supply.specification.Specification;
@@ -25,7 +25,7 @@ class DemoMakers {
     private final ProductCatalogue productCatalogue;
     private final SpecificationService specificationService;
     private final BillOfMaterialService billOfMaterialService;
-    private final AllotmentService allotmentService;
+    private final CodeAllotmentService codeAllotmentService;
 
     @Inject
     DemoMakers(
@@ -33,12 +33,12 @@ class DemoMakers {
             ProductCatalogue productCatalogue,
             SpecificationService specificationService,
             BillOfMaterialService billOfMaterialService,
-            AllotmentService allotmentService) {
+            CodeAllotmentService codeAllotmentService) {
         this.productService = productService;
         this.productCatalogue = productCatalogue;
         this.specificationService = specificationService;
         this.billOfMaterialService = billOfMaterialService;
-        this.allotmentService = allotmentService;
+        this.codeAllotmentService = codeAllotmentService;
     }
 
     /** @param number its own, from 1 to 9 */
@@ -61,12 +61,12 @@ class DemoMakers {
         String part = product(brand, 2, bought.name(), done).id();
         specificationService.specify(part, TracingMode.PIECE, new Specification(List.of(), List.of()));
         billOfMaterialService.save(whole.id(), List.of(new BillOfMaterialView.Line(part, 1, TracingMode.PIECE, true)));
-        done.until(() -> allotmentService.grant(
+        done.until(() -> codeAllotmentService.grant(
                         supplier,
                         part,
                         DemoAllotments.ALLOTTED_CODES,
                         Optional.of(List.of(bought.gtin())),
                         Optional.empty())
-                instanceof AllotmentService.Granted);
+                instanceof CodeAllotmentService.Granted);
     }
 }

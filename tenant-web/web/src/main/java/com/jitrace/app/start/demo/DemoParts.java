@@ -7,8 +7,8 @@ import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.supply.assembly.AssemblyService;
-import com.jitrace.app.supply.decision.ScanRequest;
-import com.jitrace.app.supply.gate.GateRequest;
+import com.jitrace.app.supply.decision.GateScanInput;
+import com.jitrace.app.supply.gate.GateSettingsInput;
 import com.jitrace.app.supply.gate.SamplingPlan;
 import com.jitrace.app.supply.receiving.DecidedScanQueries;
 import com.jitrace.app.supply.receiving.GateScanService;
@@ -121,7 +121,7 @@ public class DemoParts {
     }
 
     private String open(DemoPartNumberSetup.Products products) {
-        GateRequest wish = new GateRequest(
+        GateSettingsInput wish = new GateSettingsInput(
                 "Cellar door",
                 REIMS.region(),
                 "Reims",
@@ -138,8 +138,8 @@ public class DemoParts {
         String last = codes.get(codes.size() - 1)[CODE];
         done.until(() -> traceService.readWay(last).stream()
                 .anyMatch(event -> event.act().equals("ship")));
-        List<ScanRequest> scans = codes.subList(0, LET_IN).stream()
-                .map(row -> ScanRequest.of(row[CODE]))
+        List<GateScanInput> scans = codes.subList(0, LET_IN).stream()
+                .map(row -> GateScanInput.of(row[CODE]))
                 .toList();
         List<String> accepted = new ArrayList<>();
         for (GateScanService.Answer answer : gateScanService.scan(gate, scans)) {

@@ -5,7 +5,7 @@ import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.supply.part.CodeDrawService;
+import com.jitrace.app.supply.part.SupplierCodeOrderService;
 import com.jitrace.app.supply.registration.PartRegistrationService;
 import com.jitrace.app.supply.specification.MeasuredValues;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -26,16 +26,16 @@ public class DemoSupply {
     /** The supplier, its party, and the party to which it ships. */
     record Way(OrganisationId supplier, String supplierParty, String brandParty) {}
 
-    private final CodeDrawService codeDrawService;
+    private final SupplierCodeOrderService supplierCodeOrderService;
     private final PartRegistrationService partRegistrationService;
     private final MovementService movementService;
 
     @Inject
     DemoSupply(
-            CodeDrawService codeDrawService,
+            SupplierCodeOrderService supplierCodeOrderService,
             PartRegistrationService partRegistrationService,
             MovementService movementService) {
-        this.codeDrawService = codeDrawService;
+        this.supplierCodeOrderService = supplierCodeOrderService;
         this.partRegistrationService = partRegistrationService;
         this.movementService = movementService;
     }
@@ -48,12 +48,13 @@ public class DemoSupply {
      */
     List<String[]> deliver(
             Way way, String product, List<String> measured, int pieces, DemoGoodsJourney.ChainWait done) {
-        if (!(codeDrawService.draw(way.supplierParty(), product, pieces) instanceof CodeDrawService.Drawn drawn)) {
+        if (!(supplierCodeOrderService.draw(way.supplierParty(), product, pieces)
+                instanceof SupplierCodeOrderService.Drawn drawn)) {
             throw new IllegalStateException("the demo's supplier may not draw codes of " + product);
         }
         List<String[]> codes = new ArrayList<>();
         done.until(() -> {
-            if (codeDrawService.fetch(drawn.ref()) instanceof CodeDrawService.Fetched list) {
+            if (supplierCodeOrderService.fetch(drawn.ref()) instanceof SupplierCodeOrderService.Fetched list) {
                 list.csv().lines().skip(1).map(line -> line.split(",", -1)).forEach(codes::add);
             }
             return !codes.isEmpty();

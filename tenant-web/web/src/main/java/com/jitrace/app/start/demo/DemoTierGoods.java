@@ -12,8 +12,8 @@ import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.assembly.AssemblyService;
-import com.jitrace.app.supply.link.SupplyListService;
 import com.jitrace.app.supply.link.SupplyShipment;
+import com.jitrace.app.supply.link.SupplyShipmentListService;
 import com.jitrace.app.supply.quality.FaultDescription;
 import com.jitrace.app.supply.quality.FaultSeverity;
 import com.jitrace.app.supply.quality.QualityNoticeService;
@@ -36,7 +36,7 @@ class DemoTierGoods {
     private final MovementService movementService;
     private final AssemblyService assemblyService;
     private final QualityNoticeService qualityNoticeService;
-    private final SupplyListService supplyListService;
+    private final SupplyShipmentListService supplyShipmentListService;
 
     @Inject
     DemoTierGoods(
@@ -44,8 +44,8 @@ class DemoTierGoods {
             MovementService movementService,
             AssemblyService assemblyService,
             QualityNoticeService qualityNoticeService,
-            SupplyListService supplyListService) {
-        this.supplyListService = supplyListService;
+            SupplyShipmentListService supplyShipmentListService) {
+        this.supplyShipmentListService = supplyShipmentListService;
         this.qualityNoticeService = qualityNoticeService;
         this.codeOrderService = codeOrderService;
         this.movementService = movementService;
@@ -74,7 +74,7 @@ class DemoTierGoods {
     }
 
     boolean hasShipped() {
-        return supplyListService.list(0).getFirst().shipment().getStage() == SupplyShipment.SupplyStage.SHIPPED;
+        return supplyShipmentListService.list(0).getFirst().shipment().getStage() == SupplyShipment.SupplyStage.SHIPPED;
     }
 
     void receive(OrganisationId brand, List<String> parts, DemoGoodsJourney.ChainWait done) {

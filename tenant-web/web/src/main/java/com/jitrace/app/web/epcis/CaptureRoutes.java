@@ -2,8 +2,8 @@ package com.jitrace.app.web.epcis;
 
 import com.jitrace.app.exchange.epcis.capture.EpcisCapture;
 import com.jitrace.app.exchange.epcis.capture.EpcisCaptureService;
-import com.jitrace.app.exchange.epcis.capture.EventProofService;
-import com.jitrace.app.exchange.epcis.capture.OpenEventService;
+import com.jitrace.app.exchange.epcis.capture.EpcisEventProofService;
+import com.jitrace.app.exchange.epcis.capture.PendingEpcisEventService;
 import com.jitrace.app.exchange.epcis.format.EpcisDocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import com.jitrace.app.exchange.epcis.format.EpcisException;
@@ -34,28 +34,28 @@ public class CaptureRoutes {
 
     private final EpcisCaptureService epcisCaptureService;
     private final EpcisQueryService epcisQueryService;
-    private final EventProofService eventProofService;
-    private final OpenEventService openEventService;
+    private final EpcisEventProofService epcisEventProofService;
+    private final PendingEpcisEventService pendingEpcisEventService;
 
     @Inject
     CaptureRoutes(
             EpcisCaptureService epcisCaptureService,
             EpcisQueryService epcisQueryService,
-            EventProofService eventProofService,
-            OpenEventService openEventService) {
-        this.openEventService = openEventService;
+            EpcisEventProofService epcisEventProofService,
+            PendingEpcisEventService pendingEpcisEventService) {
+        this.pendingEpcisEventService = pendingEpcisEventService;
         this.epcisCaptureService = epcisCaptureService;
         this.epcisQueryService = epcisQueryService;
-        this.eventProofService = eventProofService;
+        this.epcisEventProofService = epcisEventProofService;
     }
 
     void addTo(EpcisRoutes routes) {
         routes.add("POST", "capture", this::capture);
         routes.add("GET", "capture", this::list);
         routes.add("GET", "capture/*", call -> call.ok(json(find(call.segment(1)))));
-        routes.add("POST", "capture/*/runs", call -> handle(call, openEventService::runAgain));
-        routes.add("POST", "capture/*/sales", call -> handle(call, openEventService::runAsSales));
-        routes.add("POST", "capture/*/dismissals", call -> handle(call, openEventService::dismiss));
+        routes.add("POST", "capture/*/runs", call -> handle(call, pendingEpcisEventService::runAgain));
+        routes.add("POST", "capture/*/sales", call -> handle(call, pendingEpcisEventService::runAsSales));
+        routes.add("POST", "capture/*/dismissals", call -> handle(call, pendingEpcisEventService::dismiss));
         routes.add("POST", "events", call -> {
             try (MemoryWorkSlots.Slot slot = WAITERS.take()) {
                 captureOne(call);
@@ -64,7 +64,7 @@ public class CaptureRoutes {
         routes.add(
                 "GET",
                 "events/*/proofs",
-                call -> call.list(Optional.of(eventProofService.proofs(call.segment(1)))
+                call -> call.list(Optional.of(epcisEventProofService.proofs(call.segment(1)))
                         .filter(all -> !all.isEmpty())
                         .orElseThrow(() -> EpcisException.notFound("event"))));
     }

@@ -2,10 +2,10 @@ package com.jitrace.app.web.epcis;
 
 import com.jitrace.app.exchange.epcis.format.EpcisDocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisException;
+import com.jitrace.app.exchange.epcis.query.EpcisEventPage;
 import com.jitrace.app.exchange.epcis.query.EpcisEventQuery;
 import com.jitrace.app.exchange.epcis.query.EpcisNamedQueryService;
 import com.jitrace.app.exchange.epcis.query.EpcisQueryService;
-import com.jitrace.app.exchange.epcis.query.EventPage;
 import com.jitrace.app.exchange.epcis.store.EpcisIndexedField;
 import com.jitrace.app.exchange.epcis.subscription.EpcisSubscriptionService;
 import com.jitrace.app.json.JsonFactory;
@@ -121,7 +121,7 @@ public class QueryRoutes {
         if (found.isEmpty()) {
             throw EpcisException.notFound("event");
         }
-        call.results(SIMPLE, new EventPage(found, Optional.empty()));
+        call.results(SIMPLE, new EpcisEventPage(found, Optional.empty()));
     }
 
     private void values(EpcisCall call, EpcisIndexedField field) throws IOException {

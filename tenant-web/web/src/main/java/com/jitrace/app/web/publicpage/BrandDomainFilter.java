@@ -4,7 +4,7 @@ import com.jitrace.app.consumer.resolver.DigitalLinkResolver;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.HiddenCodeLink;
+import com.jitrace.app.goods.code.HiddenCodeUrl;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.governance.branddomain.ServedDomainCache;
 import com.jitrace.app.governance.branddomain.ServedDomainCache.ServedDomain;
@@ -89,7 +89,7 @@ public class BrandDomainFilter implements Filter {
         HttpServletResponse response = (HttpServletResponse) rawResponse;
         String path = request.getServletPath() + Objects.requireNonNullElse(request.getPathInfo(), "");
         Optional<String> elsewhere = Optional.ofNullable(request.getHeader("Host"))
-                .filter(host -> (READS.contains(request.getMethod()) || path.startsWith(HiddenCodeLink.PATH))
+                .filter(host -> (READS.contains(request.getMethod()) || path.startsWith(HiddenCodeUrl.PATH))
                         && (isPublic(path) || !NEVER_A_LINK.matcher(path).lookingAt()))
                 .flatMap(host -> servedDomainCache.find(withoutPort(host)))
                 .flatMap(domain -> ofVendor(request, path, domain)
@@ -150,7 +150,7 @@ public class BrandDomainFilter implements Filter {
         if (media.lookingAt()) {
             return batchOwnerRepository.owner(media.group(1)).stream();
         }
-        if (path.startsWith(HiddenCodeLink.PATH)) {
+        if (path.startsWith(HiddenCodeUrl.PATH)) {
             return ScannedLabelText.code(path).flatMap(code -> batchOwnerRepository.owner(code.ref())).stream();
         }
         Optional<OrganisationId> ofCode = ItemPageAddress.ofPath(

@@ -14,12 +14,12 @@ public final class ConsumerPlaceForm {
     /** A longer list comes only on request, to keep the page small. */
     private static final int PROVINCES_UNASKED_MAX = 60;
 
-    private final PageRequest asked;
+    private final ItemPageParameters asked;
     private final String likelyCountry;
     private final List<String> found;
 
     /** @param itemsCountry ISO 3166-1 country in which the item should be, or ""; its places are offered first */
-    ConsumerPlaceForm(PageRequest asked, String itemsCountry) {
+    ConsumerPlaceForm(ItemPageParameters asked, String itemsCountry) {
         this.asked = asked;
         this.likelyCountry = itemsCountry.isEmpty() && asked.language().equals(Language.CHINESE) ? "CN" : itemsCountry;
         this.found = asked.city()

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.publicpage;
 
+import com.jitrace.app.consumer.verification.AuthorisedShopQueries;
 import com.jitrace.app.consumer.verification.PackPageContent;
-import com.jitrace.app.consumer.verification.ShopQueries;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.extension.PackDescription;
@@ -29,10 +29,14 @@ public final class DetailsSection {
     private final VerdictWording wording;
     private final List<PackDescription> packs;
     private final boolean hasLegalLabel;
-    private final ShopQueries.Shops shops;
+    private final AuthorisedShopQueries.Shops shops;
 
     DetailsSection(
-            Verdict verdict, Texts text, VerdictWording wording, PackPageContent content, ShopQueries.Shops shops) {
+            Verdict verdict,
+            Texts text,
+            VerdictWording wording,
+            PackPageContent content,
+            AuthorisedShopQueries.Shops shops) {
         this.shops = shops;
         this.verdict = verdict;
         this.text = text;

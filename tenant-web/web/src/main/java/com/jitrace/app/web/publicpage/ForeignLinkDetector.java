@@ -1,7 +1,7 @@
 package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.report.ProblemReportService;
-import com.jitrace.app.consumer.reportpdf.VerdictCaptureService;
+import com.jitrace.app.consumer.reportpdf.VerdictSnapshotService;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.BaseUrl;
@@ -34,7 +34,7 @@ public class ForeignLinkDetector {
     private final BaseUrl baseUrl;
     private final ServedDomainCache servedDomainCache;
     private final VerdictService verdictService;
-    private final VerdictCaptureService verdictCaptureService;
+    private final VerdictSnapshotService verdictSnapshotService;
     private final ProblemReportService problemReportService;
 
     @Inject
@@ -42,12 +42,12 @@ public class ForeignLinkDetector {
             BaseUrl baseUrl,
             ServedDomainCache servedDomainCache,
             VerdictService verdictService,
-            VerdictCaptureService verdictCaptureService,
+            VerdictSnapshotService verdictSnapshotService,
             ProblemReportService problemReportService) {
         this.baseUrl = baseUrl;
         this.servedDomainCache = servedDomainCache;
         this.verdictService = verdictService;
-        this.verdictCaptureService = verdictCaptureService;
+        this.verdictSnapshotService = verdictSnapshotService;
         this.problemReportService = problemReportService;
     }
 
@@ -89,8 +89,8 @@ public class ForeignLinkDetector {
     }
 
     private boolean report(String host, ItemPageAddress code, Language language) {
-        VerdictCaptureService.Fixed verdict =
-                verdictCaptureService.fix(code.gtin(), code.serial(), CheckLocation.NONE, language);
+        VerdictSnapshotService.Fixed verdict =
+                verdictSnapshotService.fix(code.gtin(), code.serial(), CheckLocation.NONE, language);
         return problemReportService.reportLink(
                 new ReportAddress(code, "", false).subject(verdict.seen()), host, verdict.answered());
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.goods.code.HiddenCodeLink;
+import com.jitrace.app.goods.code.HiddenCodeUrl;
 import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.web.security.WebSettings;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -34,16 +34,16 @@ class HiddenCodeCookies {
         this.tls = settings.tls();
     }
 
-    void keep(HiddenCodeLink link, HttpServletResponse response) {
+    void keep(HiddenCodeUrl link, HttpServletResponse response) {
         set(response, SCANNED, link.code().value() + link.hiddenCode().reveal(), SCANNED_KEPT);
     }
 
     /** The hidden code that this browser has just scanned for this code. It may be wrong. */
     static Optional<SecretText> scanned(HttpServletRequest request, String code) {
         return value(request, SCANNED)
-                .flatMap(both -> HiddenCodeLink.read(HiddenCodeLink.PATH + both))
+                .flatMap(both -> HiddenCodeUrl.read(HiddenCodeUrl.PATH + both))
                 .filter(link -> link.code().value().equals(code))
-                .map(HiddenCodeLink::hiddenCode);
+                .map(HiddenCodeUrl::hiddenCode);
     }
 
     /** What tells the browser in which an item was opened from others, or "". */

@@ -4,7 +4,7 @@ import com.jitrace.app.consumer.hiddencode.HiddenCodeService;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.goods.code.HiddenCodeLink;
+import com.jitrace.app.goods.code.HiddenCodeUrl;
 import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.web.security.address.CodeGuessLimiter;
 import com.jitrace.app.web.security.address.HiddenCodeLimiter;
@@ -52,11 +52,11 @@ public class HiddenCodeForm {
         this.limiter = limiter;
     }
 
-    void noteScan(OwnableItem item, HiddenCodeLink link, PageVisit visit) {
+    void noteScan(OwnableItem item, HiddenCodeUrl link, PageVisit visit) {
         hiddenCodes.noteScan(item, link.hiddenCode().reveal(), visit);
     }
 
-    Attempt submit(OwnableItem item, PageRequest asked, PageVisit visit, HttpServletRequest request) {
+    Attempt submit(OwnableItem item, ItemPageParameters asked, PageVisit visit, HttpServletRequest request) {
         if (limiter.ask(visit.address(), item.id(), "") != CodeGuessLimiter.Price.FREE) {
             return Attempt.refused(429, "voucher.wait");
         }

@@ -4,7 +4,7 @@ import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnableItemFinder;
 import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.goods.code.HiddenCodeLink;
+import com.jitrace.app.goods.code.HiddenCodeUrl;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import jakarta.inject.Inject;
 import jakarta.servlet.ServletException;
@@ -48,7 +48,7 @@ public class HiddenCodeServlet extends HttpServlet {
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response)
             throws ServletException, IOException {
-        Optional<HiddenCodeLink> link = HiddenCodeLink.read(request.getRequestURI());
+        Optional<HiddenCodeUrl> link = HiddenCodeUrl.read(request.getRequestURI());
         if (link.isPresent()) {
             follow(link.get(), request, response);
             return;
@@ -67,7 +67,7 @@ public class HiddenCodeServlet extends HttpServlet {
     }
 
     /** The answer is the same for any code, so that it helps nobody to guess one. */
-    private void follow(HiddenCodeLink link, HttpServletRequest request, HttpServletResponse response) {
+    private void follow(HiddenCodeUrl link, HttpServletRequest request, HttpServletResponse response) {
         PageVisit visit = ItemServlet.visit(request);
         if (visit.person()) {
             ownableItemFinder.findIfReachable(link.code().value()).ifPresent(item -> form.noteScan(item, link, visit));
@@ -133,13 +133,13 @@ public class HiddenCodeServlet extends HttpServlet {
         }
     }
 
-    private static PageRequest asked(HttpServletRequest request) {
-        return PageRequest.of(
+    private static ItemPageParameters asked(HttpServletRequest request) {
+        return ItemPageParameters.of(
                 address(request.getRequestURI()).orElseThrow(), "", ItemServlet.texts(request), request::getParameter);
     }
 
     private static Optional<ItemPageAddress> address(String path) {
-        return path.startsWith(HiddenCodeLink.PATH)
+        return path.startsWith(HiddenCodeUrl.PATH)
                 ? ScannedLabelText.code(path).map(code -> new ItemPageAddress(Optional.empty(), code.value()))
                 : ItemPageAddress.ofPath(path.replaceFirst("^/voucher", ""));
     }

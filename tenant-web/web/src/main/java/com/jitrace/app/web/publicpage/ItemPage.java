@@ -27,7 +27,7 @@ public final class ItemPage {
     private final Verdict verdict;
     private final Texts text;
     private final VerdictWording wording;
-    private final PageRequest asked;
+    private final ItemPageParameters asked;
     private final ConsumerPlaceForm place;
     private final PackPageContent packs;
     private final BrandContent brand;
@@ -35,13 +35,13 @@ public final class ItemPage {
     private final List<Shown> pictures;
     private final Optional<LastPosition> lastPosition;
 
-    ItemPage(Verdict verdict, PageRequest asked, PackPageContent packs, BrandContent brand) {
+    ItemPage(Verdict verdict, ItemPageParameters asked, PackPageContent packs, BrandContent brand) {
         this(verdict, asked, packs, brand, Optional.empty());
     }
 
     ItemPage(
             Verdict verdict,
-            PageRequest asked,
+            ItemPageParameters asked,
             PackPageContent packs,
             BrandContent brand,
             Optional<LastPosition> lastPosition) {
@@ -286,7 +286,8 @@ public final class ItemPage {
     }
 
     public String shareByMail() {
-        return "mailto:?subject=" + PageRequest.encoded(title()) + "&body=" + PageRequest.encoded(shared());
+        return "mailto:?subject=" + ItemPageParameters.encoded(title()) + "&body="
+                + ItemPageParameters.encoded(shared());
     }
 
     public String reference() {

@@ -41,7 +41,7 @@ class ItemPageBuilder {
         this.publicPassportService = publicPassportService;
     }
 
-    ItemPage page(Verdict verdict, PageRequest asked, List<Locale> languages) {
+    ItemPage page(Verdict verdict, ItemPageParameters asked, List<Locale> languages) {
         return new ItemPage(
                 verdict,
                 asked,
@@ -58,7 +58,7 @@ class ItemPageBuilder {
     }
 
     /** The page of a sample, with what the signed-in brand has typed. */
-    ItemPage preview(OrganisationId brand, Verdict sample, PageRequest asked, BrandContent content) {
+    ItemPage preview(OrganisationId brand, Verdict sample, ItemPageParameters asked, BrandContent content) {
         return new ItemPage(
                 sample,
                 asked,

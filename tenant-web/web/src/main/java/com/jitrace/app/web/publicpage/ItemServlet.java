@@ -74,7 +74,8 @@ public class ItemServlet extends HttpServlet {
         BaseUrl site = BrandDomainFilter.domainOf(request)
                 .map(ServedDomainCache.ServedDomain::address)
                 .orElse(baseUrl);
-        PageRequest asked = PageRequest.of(address.get(), site.value(), texts(request), request::getParameter);
+        ItemPageParameters asked =
+                ItemPageParameters.of(address.get(), site.value(), texts(request), request::getParameter);
         Optional<String> moved = afterTap(asked, request).or(new ConsumerPlaceForm(asked, "")::onlyOne);
         if (moved.isPresent()) {
             // the address of the page, which a consumer may share, then has neither a tap nor a typed text
@@ -86,7 +87,7 @@ public class ItemServlet extends HttpServlet {
     }
 
     /** The page's address with a receipt in place of the message of an NFC tag, which a reload would use a second time. */
-    private Optional<String> afterTap(PageRequest asked, HttpServletRequest request) {
+    private Optional<String> afterTap(ItemPageParameters asked, HttpServletRequest request) {
         String data = request.getParameter("e");
         String mac = request.getParameter("c");
         if (data == null || mac == null || !request.getMethod().equals("GET")) {
@@ -99,11 +100,11 @@ public class ItemServlet extends HttpServlet {
     static PageVisit visit(HttpServletRequest request) {
         return PageVisit.of(request.getMethod(), ClientAddress.of(request), request::getHeader)
                 .withGuess(GeolocationSources.guess(request))
-                .withTap(PageRequest.tapIn(request::getParameter))
+                .withTap(ItemPageParameters.tapIn(request::getParameter))
                 .withBrowser(HiddenCodeCookies.browserSecret(request));
     }
 
-    private void show(PageRequest asked, HttpServletRequest request, HttpServletResponse response)
+    private void show(ItemPageParameters asked, HttpServletRequest request, HttpServletResponse response)
             throws ServletException, IOException {
         PageVisit visit = visit(request);
         ItemPageAddress address = asked.address();
@@ -125,7 +126,7 @@ public class ItemServlet extends HttpServlet {
         itemPageBuilder.answer(page, request, response);
     }
 
-    private ItemPage page(Verdict verdict, PageRequest asked, HttpServletRequest request) {
+    private ItemPage page(Verdict verdict, ItemPageParameters asked, HttpServletRequest request) {
         try {
             return itemPageBuilder.page(verdict, asked, languages(request));
         } catch (JDBCException e) {
@@ -157,7 +158,7 @@ public class ItemServlet extends HttpServlet {
 
     @Override
     protected void doOptions(HttpServletRequest request, HttpServletResponse response) {
-        ResolverServlet.options(response);
+        Gs1ResolverDescriptionServlet.options(response);
     }
 
     private static String header(HttpServletRequest request, String name) {

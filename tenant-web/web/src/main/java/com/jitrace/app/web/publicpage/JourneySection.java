@@ -26,7 +26,7 @@ public final class JourneySection {
     private final Verdict verdict;
     private final Texts text;
     private final VerdictWording wording;
-    private final PageRequest asked;
+    private final ItemPageParameters asked;
     private final Map<String, String> stepLabels;
     private final Optional<LastPosition> lastPosition;
 
@@ -34,7 +34,7 @@ public final class JourneySection {
             Verdict verdict,
             Texts text,
             VerdictWording wording,
-            PageRequest asked,
+            ItemPageParameters asked,
             Map<String, String> stepLabels,
             Optional<LastPosition> lastPosition) {
         this.lastPosition = lastPosition;

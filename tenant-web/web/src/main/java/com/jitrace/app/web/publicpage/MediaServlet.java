@@ -1,6 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.consumer.pagefact.PageFileService;
+import com.jitrace.app.consumer.pagefact.PublicItemFileService;
 import com.jitrace.app.goods.media.MediaFile;
 import com.jitrace.app.goods.media.MediaFileFinder;
 import com.jitrace.app.goods.media.Picture;
@@ -35,7 +35,7 @@ public class MediaServlet extends HttpServlet {
     private static final Pattern OF_ITEM =
             Pattern.compile("/([0-9A-HJKMNP-TV-Z]{5})/([0-9]{1,8})/([0-9a-f]{64})\\.(jpg|pdf)");
 
-    private final transient PageFileService pageFiles;
+    private final transient PublicItemFileService publicItemFileService;
     private final transient BatchOwnerRepository batchOwnerRepository;
     private final transient PictureService pictureService;
     private final transient MediaFileFinder mediaFileFinder;
@@ -45,8 +45,8 @@ public class MediaServlet extends HttpServlet {
             BatchOwnerRepository batchOwnerRepository,
             PictureService pictureService,
             MediaFileFinder mediaFileFinder,
-            PageFileService pageFiles) {
-        this.pageFiles = pageFiles;
+            PublicItemFileService publicItemFileService) {
+        this.publicItemFileService = publicItemFileService;
         this.batchOwnerRepository = batchOwnerRepository;
         this.pictureService = pictureService;
         this.mediaFileFinder = mediaFileFinder;
@@ -75,8 +75,8 @@ public class MediaServlet extends HttpServlet {
         Matcher path =
                 OF_ITEM.matcher(Optional.ofNullable(request.getPathInfo()).orElse(""));
         Optional<OrganisationId> brand = path.matches() ? batchOwnerRepository.owner(path.group(1)) : Optional.empty();
-        Optional<MediaFile> file = brand.flatMap(
-                        owner -> pageFiles.find(owner, path.group(1), Integer.parseInt(path.group(2)), path.group(3)))
+        Optional<MediaFile> file = brand.flatMap(owner -> publicItemFileService.find(
+                        owner, path.group(1), Integer.parseInt(path.group(2)), path.group(3)))
                 .filter(found -> found.kind().ending().equals(path.group(4)));
         if (file.isPresent()) {
             new FileRangeResponder(

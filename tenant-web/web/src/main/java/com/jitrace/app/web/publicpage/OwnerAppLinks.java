@@ -1,6 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.consumer.ownership.ItemClaimService;
+import com.jitrace.app.consumer.ownership.FirstOwnerClaimService;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.consumer.verification.VerdictWording;
@@ -15,7 +15,7 @@ public record OwnerAppLinks(Verdict verdict, VerdictWording wording, boolean has
     /** The buyer of an unreleased item cannot register it, but can tell the brand there. */
     public boolean claimable() {
         return verdict.state() == VerdictState.NOT_RELEASED
-                || (hasHiddenCode && ItemClaimService.obstacle(verdict).isEmpty());
+                || (hasHiddenCode && FirstOwnerClaimService.obstacle(verdict).isEmpty());
     }
 
     /** The owner's public key, or "". */

@@ -2,8 +2,8 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.campaign.VoucherOffer;
 import com.jitrace.app.consumer.page.BrandContent;
+import com.jitrace.app.consumer.verification.AuthorisedShopQueries;
 import com.jitrace.app.consumer.verification.SampleVerdicts;
-import com.jitrace.app.consumer.verification.ShopQueries;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import com.jitrace.app.goods.catalogue.BrandText;
@@ -98,13 +98,13 @@ public class PreviewServlet extends HttpServlet {
         ItemPage page = itemPageBuilder.preview(
                 who.organisation(),
                 SampleVerdicts.of(state.get(), subject, clock.millis()),
-                PageRequest.of(address, "", reader, name -> null),
+                ItemPageParameters.of(address, "", reader, name -> null),
                 new BrandContent(
                         brandPresentationService
                                 .look()
                                 .with(text(request, "colour"), text(request, "accent"), text(request, "order")),
                         words(request, who, reader),
-                        ShopQueries.Shops.NONE,
+                        AuthorisedShopQueries.Shops.NONE,
                         false,
                         Optional.ofNullable(request.getParameter("voucher"))
                                 .map(asked -> VoucherOffer.sample(reader))));

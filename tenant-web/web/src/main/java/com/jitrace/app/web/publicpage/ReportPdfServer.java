@@ -1,7 +1,7 @@
 package com.jitrace.app.web.publicpage;
 
+import com.jitrace.app.consumer.reportpdf.ProblemReportPdfService;
 import com.jitrace.app.consumer.reportpdf.ReportPdfRequest;
-import com.jitrace.app.consumer.reportpdf.ReportPdfService;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.pdf.PdfMetadata;
 import com.jitrace.app.text.Language;
@@ -21,15 +21,18 @@ class ReportPdfServer {
     private static final int TOO_MANY = 429;
     private static final int COME_BACK_SECONDS = 5;
 
-    private final ReportPdfService reportPdfService;
+    private final ProblemReportPdfService problemReportPdfService;
     private final AnonymousRateLimits rateLimits;
     private final StaticFiles files;
     private final BaseUrl baseUrl;
 
     @Inject
     ReportPdfServer(
-            ReportPdfService reportPdfService, AnonymousRateLimits rateLimits, StaticFiles files, BaseUrl baseUrl) {
-        this.reportPdfService = reportPdfService;
+            ProblemReportPdfService problemReportPdfService,
+            AnonymousRateLimits rateLimits,
+            StaticFiles files,
+            BaseUrl baseUrl) {
+        this.problemReportPdfService = problemReportPdfService;
         this.rateLimits = rateLimits;
         this.files = files;
         this.baseUrl = baseUrl;
@@ -55,12 +58,12 @@ class ReportPdfServer {
                 baseUrl.value() + address.statusPath(),
                 baseUrl.value() + "/static/" + VERIFIER,
                 files.hash(request.getServletContext(), VERIFIER).hex());
-        ReportPdfService.Outcome outcome =
-                reportPdfService.make(new ReportPdfRequest(address.subject(""), address.token(), language, places));
-        if (outcome instanceof ReportPdfService.Made made) {
+        ProblemReportPdfService.Outcome outcome = problemReportPdfService.make(
+                new ReportPdfRequest(address.subject(""), address.token(), language, places));
+        if (outcome instanceof ProblemReportPdfService.Made made) {
             hand(response, made, language);
             return Answered.HANDED_OUT;
-        } else if (outcome instanceof ReportPdfService.Busy) {
+        } else if (outcome instanceof ProblemReportPdfService.Busy) {
             return later(response, HttpServletResponse.SC_SERVICE_UNAVAILABLE, COME_BACK_SECONDS);
         }
         return Answered.NOT_THERE;
@@ -72,7 +75,7 @@ class ReportPdfServer {
         return Answered.LATER;
     }
 
-    private static void hand(HttpServletResponse response, ReportPdfService.Made made, Language language)
+    private static void hand(HttpServletResponse response, ProblemReportPdfService.Made made, Language language)
             throws IOException {
         byte[] pdf = made.pdf();
         response.setContentType("application/pdf");

@@ -2,16 +2,16 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.consumer.verification.VerdictWording;
-import com.jitrace.app.goods.code.HiddenCodeLink;
+import com.jitrace.app.goods.code.HiddenCodeUrl;
 
 /** The button by which a buyer says that the item is opened. */
 public final class SealSection {
 
     private final VerdictWording wording;
     private final boolean hasHiddenCode;
-    private final PageRequest asked;
+    private final ItemPageParameters asked;
 
-    SealSection(VerdictWording wording, boolean hasHiddenCode, PageRequest asked) {
+    SealSection(VerdictWording wording, boolean hasHiddenCode, ItemPageParameters asked) {
         this.wording = wording;
         this.hasHiddenCode = hasHiddenCode;
         this.asked = asked;
@@ -30,7 +30,7 @@ public final class SealSection {
 
     /** The address of the form, with the consumer's place if the page has one. */
     public String address() {
-        return HiddenCodeLink.PATH
+        return HiddenCodeUrl.PATH
                 + wording.verdict().code()
                 + asked.inLanguage(asked.language().tag());
     }

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.limit.NoFreeSlotException;
-import com.jitrace.app.supply.purchasing.OrderLinkService;
-import com.jitrace.app.supply.purchasing.OrderSheetService;
+import com.jitrace.app.supply.purchasing.PartOrderLinkService;
+import com.jitrace.app.supply.purchasing.SupplierSheetUploadService;
 import com.jitrace.app.supply.registration.SupplierSheetColumns;
 import com.jitrace.app.sync.chainstatus.ChainUnavailableException;
 import com.jitrace.app.table.ImportTableLimits;
@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Takes a supplier's sheet and certificates for one order, without an account, a cookie or a script. The address has a secret token. */
-@WebServlet(OrderLinkService.PATH + "*")
+@WebServlet(PartOrderLinkService.PATH + "*")
 @MultipartConfig(maxRequestSize = 51L << 20, fileSizeThreshold = 1 << 20)
 public class SupplierSheetServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
@@ -34,21 +34,24 @@ public class SupplierSheetServlet extends HttpServlet {
     private static final int FAULTS_SHOWN_MAX = 50;
     private static final String TEMPLATE = "/template.csv";
 
-    private final transient OrderLinkService links;
-    private final transient OrderSheetService sheets;
+    private final transient PartOrderLinkService partOrderLinkService;
+    private final transient SupplierSheetUploadService supplierSheetUploadService;
     private final transient Templates templates;
 
     @Inject
-    public SupplierSheetServlet(OrderLinkService links, OrderSheetService sheets, Templates templates) {
-        this.links = links;
-        this.sheets = sheets;
+    public SupplierSheetServlet(
+            PartOrderLinkService partOrderLinkService,
+            SupplierSheetUploadService supplierSheetUploadService,
+            Templates templates) {
+        this.partOrderLinkService = partOrderLinkService;
+        this.supplierSheetUploadService = supplierSheetUploadService;
         this.templates = templates;
     }
 
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         Texts texts = ItemServlet.consoleTexts(request);
-        Optional<OrderLinkService.OpenLink> link = open(request);
+        Optional<PartOrderLinkService.OpenLink> link = open(request);
         if (link.isPresent() && request.getRequestURI().endsWith(TEMPLATE)) {
             response.setContentType("text/csv; charset=utf-8");
             response.setHeader("Content-Disposition", "attachment; filename=\"parts.csv\"");
@@ -63,13 +66,13 @@ public class SupplierSheetServlet extends HttpServlet {
     protected void doPost(HttpServletRequest request, HttpServletResponse response)
             throws IOException, ServletException {
         // the link comes first, because reading a parameter stores the uploaded files
-        Optional<OrderLinkService.OpenLink> link = open(request);
+        Optional<PartOrderLinkService.OpenLink> link = open(request);
         if (link.isEmpty()) {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);
             return;
         }
         Texts texts = ItemServlet.consoleTexts(request);
-        OrderSheetService.Upload upload;
+        SupplierSheetUploadService.Upload upload;
         try {
             upload = upload(request, link.get());
         } catch (NoFreeSlotException | ChainUnavailableException later) {
@@ -110,17 +113,18 @@ public class SupplierSheetServlet extends HttpServlet {
         }
     }
 
-    private OrderSheetService.Upload upload(HttpServletRequest request, OrderLinkService.OpenLink link)
+    private SupplierSheetUploadService.Upload upload(HttpServletRequest request, PartOrderLinkService.OpenLink link)
             throws IOException, ServletException {
         Optional<Part> sheet = part(request, "sheet");
         if (sheet.isEmpty()) {
-            return new OrderSheetService.Upload(SaveResult.NotStored.of("", "products.no-file"), List.of());
+            return new SupplierSheetUploadService.Upload(SaveResult.NotStored.of("", "products.no-file"), List.of());
         }
         Optional<Part> archive = part(request, "archive");
         try (InputStream rows = sheet.get().getInputStream();
                 InputStream files =
                         archive.isPresent() ? archive.get().getInputStream() : InputStream.nullInputStream()) {
-            return sheets.upload(link, rows.readNBytes(ImportTableLimits.BYTES_MAX + 1), archive.map(any -> files));
+            return supplierSheetUploadService.upload(
+                    link, rows.readNBytes(ImportTableLimits.BYTES_MAX + 1), archive.map(any -> files));
         }
     }
 
@@ -130,8 +134,8 @@ public class SupplierSheetServlet extends HttpServlet {
                 : Optional.empty();
     }
 
-    private Optional<OrderLinkService.OpenLink> open(HttpServletRequest request) {
-        return links.open(Objects.requireNonNullElse(request.getPathInfo(), "/")
+    private Optional<PartOrderLinkService.OpenLink> open(HttpServletRequest request) {
+        return partOrderLinkService.open(Objects.requireNonNullElse(request.getPathInfo(), "/")
                 .replace(TEMPLATE, "")
                 .replace("/", ""));
     }
@@ -140,7 +144,7 @@ public class SupplierSheetServlet extends HttpServlet {
             HttpServletRequest request,
             HttpServletResponse response,
             Texts texts,
-            Optional<OrderLinkService.OpenLink> link,
+            Optional<PartOrderLinkService.OpenLink> link,
             List<String> done,
             List<String> faults)
             throws IOException {

@@ -7,9 +7,9 @@ import java.util.Set;
 /** The card at the top of a verdict's page: its symbol, and what the consumer can do next. */
 public final class VerdictCard {
     private final VerdictWording wording;
-    private final PageRequest asked;
+    private final ItemPageParameters asked;
 
-    VerdictCard(VerdictWording wording, PageRequest asked) {
+    VerdictCard(VerdictWording wording, ItemPageParameters asked) {
         this.wording = wording;
         this.asked = asked;
     }

@@ -3,7 +3,7 @@ package com.jitrace.app.web.publicpage;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.governance.branddomain.ServedDomainCache;
 import com.jitrace.app.governance.filing.DomainVerificationFile;
-import com.jitrace.app.governance.filing.FilingService;
+import com.jitrace.app.governance.filing.IcpFilingService;
 import jakarta.inject.Inject;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
@@ -24,13 +24,14 @@ import java.util.Set;
 public class VerificationFileFilter implements Filter {
     private static final Set<String> READS = Set.of("GET", "HEAD");
 
-    private final FilingService filings;
+    private final IcpFilingService icpFilingService;
     private final ServedDomainCache servedDomainCache;
     private final BaseUrl platform;
 
     @Inject
-    public VerificationFileFilter(FilingService filings, ServedDomainCache servedDomainCache, BaseUrl platform) {
-        this.filings = filings;
+    public VerificationFileFilter(
+            IcpFilingService icpFilingService, ServedDomainCache servedDomainCache, BaseUrl platform) {
+        this.icpFilingService = icpFilingService;
         this.servedDomainCache = servedDomainCache;
         this.platform = platform;
     }
@@ -61,8 +62,8 @@ public class VerificationFileFilter implements Filter {
         return Optional.ofNullable(request.getHeader("Host"))
                 .map(BrandDomainFilter::withoutPort)
                 .flatMap(host -> host.equalsIgnoreCase(platform.host())
-                        ? Optional.of(FilingService.PLATFORM)
+                        ? Optional.of(IcpFilingService.PLATFORM)
                         : servedDomainCache.find(host).map(ServedDomainCache.ServedDomain::name))
-                .flatMap(domain -> filings.file(domain, path.substring(1)));
+                .flatMap(domain -> icpFilingService.file(domain, path.substring(1)));
     }
 }

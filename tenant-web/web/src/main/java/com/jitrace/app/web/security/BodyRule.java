@@ -1,6 +1,6 @@
 package com.jitrace.app.web.security;
 
-import com.jitrace.app.supply.purchasing.OrderLinkService;
+import com.jitrace.app.supply.purchasing.PartOrderLinkService;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.RestOperation;
 import com.jitrace.app.web.security.operation.RestOperations;
@@ -65,7 +65,7 @@ final class BodyRule implements RequestRule {
             return EpcisPaths.bodyBytesMax(path);
         }
         boolean upload = asked.contentType().startsWith("multipart/");
-        if (upload && (WITH_LARGE_FILES.contains(path) || path.startsWith(OrderLinkService.PATH))) {
+        if (upload && (WITH_LARGE_FILES.contains(path) || path.startsWith(PartOrderLinkService.PATH))) {
             return MEDIA_FORM_BYTES_MAX;
         }
         if (upload && (path.startsWith("/console/") || path.startsWith("/report/"))) {

@@ -3,7 +3,7 @@ package com.jitrace.app.web.security;
 import com.jitrace.app.json.UnreadableJsonException;
 import com.jitrace.app.limit.NoFreeSlotException;
 import com.jitrace.app.organisation.account.AccessDeniedException;
-import com.jitrace.app.organisation.session.FactorRequiredException;
+import com.jitrace.app.organisation.session.SecondFactorRequiredException;
 import com.jitrace.app.organisation.tenancy.DatabaseDeadline;
 import com.jitrace.app.organisation.tenancy.TransactionConflict;
 import com.jitrace.app.sync.chainstatus.ChainUnavailableException;
@@ -56,7 +56,7 @@ final class ExceptionResponses {
             if (cause instanceof ChainUnavailableException still) {
                 return standsStill(still);
             }
-            if (cause instanceof FactorRequiredException) {
+            if (cause instanceof SecondFactorRequiredException) {
                 return HttpRefusal.of(new Problem(
                         403,
                         "SECOND_FACTOR",

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.idempotency.IdempotencyKeyService;
 import com.jitrace.app.organisation.idempotency.IdempotencyKeyState;
 import com.jitrace.app.organisation.idempotency.IdempotentAttempt;
-import com.jitrace.app.organisation.idempotency.KeyedRequest;
+import com.jitrace.app.organisation.idempotency.IdempotentRequest;
 import com.jitrace.app.organisation.idempotency.StoredIdempotentAnswer;
 import jakarta.inject.Inject;
 import jakarta.servlet.Filter;
@@ -37,7 +37,7 @@ public class IdempotencyFilter implements Filter {
     /** Tills send these all day, and their use case finds a used key when it stores it. */
     private static final Set<String> SALES = Set.of("/api/v1/sales", "/api/v1/till/sales");
 
-    private static final Pattern KEY = Pattern.compile("[\\x21-\\x7e]{1," + KeyedRequest.KEY_CHARACTERS_MAX + "}");
+    private static final Pattern KEY = Pattern.compile("[\\x21-\\x7e]{1," + IdempotentRequest.KEY_CHARACTERS_MAX + "}");
     private static final Pattern SLASHES_AT_END = Pattern.compile("/+$");
 
     static final String HEADER = "Idempotency-Key";
@@ -99,17 +99,18 @@ public class IdempotencyFilter implements Filter {
                     repeatable,
                     response,
                     chain,
-                    new KeyedRequest(who.get().organisation(), who.get().accountId(), key, hash(repeatable)));
+                    new IdempotentRequest(who.get().organisation(), who.get().accountId(), key, hash(repeatable)));
         }
     }
 
-    private void once(RepeatableRequest request, HttpServletResponse response, FilterChain chain, KeyedRequest keyed)
+    private void once(
+            RepeatableRequest request, HttpServletResponse response, FilterChain chain, IdempotentRequest keyed)
             throws IOException, ServletException {
         IdempotencyKeyState state = SALES.contains(path(request))
                 ? idempotencyKeyService.openUnread(keyed)
                 : idempotencyKeyService.open(keyed);
         if (state instanceof IdempotencyKeyState.Unused(IdempotentAttempt attempt)) {
-            RememberedResponse answer = work(request, response, chain, attempt);
+            BufferedResponseWrapper answer = work(request, response, chain, attempt);
             if (!attempt.wasOvertaken()) {
                 answer.send();
                 return;
@@ -127,10 +128,10 @@ public class IdempotencyFilter implements Filter {
         }
     }
 
-    private static RememberedResponse work(
+    private static BufferedResponseWrapper work(
             HttpServletRequest request, HttpServletResponse response, FilterChain chain, IdempotentAttempt attempt)
             throws IOException, ServletException {
-        RememberedResponse remembered = new RememberedResponse(response);
+        BufferedResponseWrapper remembered = new BufferedResponseWrapper(response);
         try (attempt) {
             request.setAttribute(Running.ATTRIBUTE, new Running(attempt, path(request)));
             chain.doFilter(request, remembered);

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.security;
 
-import com.jitrace.app.supply.purchasing.OrderLinkService;
+import com.jitrace.app.supply.purchasing.PartOrderLinkService;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -33,7 +33,7 @@ final class MethodRule implements RequestRule {
                         || path.startsWith("/report/")
                         || path.startsWith("/passport/")
                         || path.startsWith("/voucher/")
-                        || path.startsWith(OrderLinkService.PATH)
+                        || path.startsWith(PartOrderLinkService.PATH)
                         || path.startsWith("/h/")
                 ? READ_AND_POST
                 : READ;

@@ -159,13 +159,13 @@ public class SecurityFilter implements Filter {
             return;
         }
         long bodyBytesMax = bodies.limit(asked);
-        HttpServletRequest limited = new LimitedRequest(request, bodyBytesMax);
+        HttpServletRequest limited = new BodyLimitRequestWrapper(request, bodyBytesMax);
         try (MemoryWorkSlots.Slot slot = largeBodies.admit(asked, bodyBytesMax, request.getUserPrincipal() != null);
                 MemoryWorkSlots.Slot ofSignIn = signIns.admit(asked, limited);
                 RequestOrigin.Visit visit = SessionTrust.of(request)
                         .caller(ClientAddress.of(request), Objects.toString(request.getAttribute(KEY_LINE), ""))
                         .enter()) {
-            chain.doFilter(new BoundRequest(limited, response, sessions), response);
+            chain.doFilter(new SessionSecretRequestWrapper(limited, response, sessions), response);
         } catch (IOException | ServletException | RuntimeException broken) {
             ProblemWriter.answer(
                     request,

@@ -47,7 +47,7 @@
  *   <tr><td>owners' item lists have rate and storage limits <td>{@code PublicBoundsIT}, {@code OwnerBackupServiceTest}
  *   <tr><td>reports about a single code cannot fill a brand's inbox <td>{@code ReportLimitsTest}
  *   <tr><td>personal data has a retention period or can be erased <td>{@code ReportLimitsTest},
- *       {@code SecurityLogTest}, {@code ItemClaimServiceTest}, {@code SweepingTest}
+ *       {@code SecurityLogTest}, {@code FirstOwnerClaimServiceTest}, {@code SweepingTest}
  *   <tr><td>responses stored for idempotent requests contain no secrets <td>{@code IdempotencyFilterIT}
  *   <tr><td>an account with a second factor cannot be used with the password alone <td>{@code OperatorJourneyIT}
  *   <tr><td>a one-time code or passkey response is accepted only once <td>{@code FactorsIT}, {@code OperatorJourneyIT}
@@ -70,7 +70,7 @@
  *       {@code OperatorJourneyIT}
  *   <tr><td>a brand is warned before its licence ends, and sold goods can be checked afterwards <td>{@code LicencesIT}
  *   <tr><td>suspending a brand does not block sales, checks, recalls or owners <td>{@code LicencesIT},
- *       {@code ItemRecoveryServiceTest}
+ *       {@code OwnerKeyRecoveryServiceTest}
  *   <tr><td>support access is read-only and logged; it ends on expiry or when its grantor loses the right
  *       <td>{@code SupportAccessIT}
  *   <tr><td>a brand's domain serves no other brand, no console and no owner's key <td>{@code BrandDomainsIT}

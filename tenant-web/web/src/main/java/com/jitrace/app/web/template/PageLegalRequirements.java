@@ -2,7 +2,7 @@ package com.jitrace.app.web.template;
 
 import com.jitrace.app.governance.branddomain.ServedDomainCache.ServedDomain;
 import com.jitrace.app.governance.filing.DomainIcpFiling;
-import com.jitrace.app.governance.filing.FilingService;
+import com.jitrace.app.governance.filing.IcpFilingService;
 import com.jitrace.app.governance.legal.MapSettingService;
 import com.jitrace.app.web.security.SecurityFilter;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -15,21 +15,21 @@ import java.util.List;
 @Named
 @ApplicationScoped
 public class PageLegalRequirements {
-    private final FilingService filings;
+    private final IcpFilingService icpFilingService;
     private final MapSettingService maps;
 
     @Inject
-    PageLegalRequirements(FilingService filings, MapSettingService maps) {
-        this.filings = filings;
+    PageLegalRequirements(IcpFilingService icpFilingService, MapSettingService maps) {
+        this.icpFilingService = icpFilingService;
         this.maps = maps;
     }
 
     /** Those of the domain under which the request came. */
     public List<DomainIcpFiling.FooterLine> filings(ServletRequest request) {
-        return filings.footer(
+        return icpFilingService.footer(
                 request.getAttribute(SecurityFilter.BRAND_DOMAIN) instanceof ServedDomain domain
                         ? domain.name()
-                        : FilingService.PLATFORM);
+                        : IcpFilingService.PLATFORM);
     }
 
     public boolean showsMaps() {

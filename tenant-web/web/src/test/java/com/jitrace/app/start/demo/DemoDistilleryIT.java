@@ -22,7 +22,7 @@ import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.supply.assembly.BillOfMaterialService;
-import com.jitrace.app.supply.part.AllotmentService;
+import com.jitrace.app.supply.part.CodeAllotmentService;
 import com.jitrace.app.supply.part.SpecificationService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
@@ -45,7 +45,7 @@ class DemoDistilleryIT {
                 the(ProductCatalogue.class),
                 the(SpecificationService.class),
                 the(BillOfMaterialService.class),
-                the(AllotmentService.class));
+                the(CodeAllotmentService.class));
         DemoSilentPartner silent = new DemoSilentPartner(
                 the(PartnerAdmissionService.class),
                 the(MovementService.class),

@@ -34,7 +34,7 @@ class EpcisKillsIT {
             "EpcisCaptureService.start",
             "RunningEpcisCapture.change",
             "DeferredCommit.commit",
-            "EventAnchorTask.advanceOne");
+            "EpcisAnchorTask.advanceOne");
     private static final TestBrand BRAND = TestBrand.fresh("Killed");
     private static final String DEALER = EpcisEvent.PARTY_URN + BRAND.partner().party;
     private static final TestEpcis MAKER = new TestEpcis(BRAND.admin);

@@ -4,7 +4,7 @@ import static com.jitrace.app.web.epcis.TestEpcis.APPLICATION;
 import static com.jitrace.app.web.epcis.TestEpcis.epc;
 import static com.jitrace.app.web.epcis.TestEpcis.newSscc;
 
-import com.jitrace.app.exchange.epcis.capture.OpenEventService;
+import com.jitrace.app.exchange.epcis.capture.PendingEpcisEventService;
 import com.jitrace.app.governance.tier.AuthorisationPreset;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -63,7 +63,7 @@ abstract class TabletTrade {
     }
 
     static long tasks(TestOrganisation organisation, Role role) {
-        return organisation.as(role, APPLICATION.the(OpenEventService.class)::countTasks);
+        return organisation.as(role, APPLICATION.the(PendingEpcisEventService.class)::countTasks);
     }
 
     static JsonObject handle(TestEpcis person, JsonObject job, String action) {

@@ -149,8 +149,8 @@ class ConsumerPlaceFormTest {
         return new ConsumerPlaceForm(asked(language, parameters), "");
     }
 
-    private static PageRequest asked(Language language, Map<String, String> parameters) {
-        return PageRequest.of(
+    private static ItemPageParameters asked(Language language, Map<String, String> parameters) {
+        return ItemPageParameters.of(
                 new ItemPageAddress(Optional.empty(), "ABC"),
                 "http://127.0.0.1:8080",
                 Texts.in(language),

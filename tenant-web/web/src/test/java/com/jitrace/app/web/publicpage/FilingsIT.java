@@ -1,12 +1,12 @@
 package com.jitrace.app.web.publicpage;
 
-import static com.jitrace.app.governance.filing.FilingService.PLATFORM;
+import static com.jitrace.app.governance.filing.IcpFilingService.PLATFORM;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.governance.filing.DomainIcpFiling;
 import com.jitrace.app.governance.filing.DomainVerificationFile;
-import com.jitrace.app.governance.filing.FilingService;
+import com.jitrace.app.governance.filing.IcpFilingService;
 import com.jitrace.app.governance.legal.MapSettingService;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Role;
@@ -37,7 +37,7 @@ class FilingsIT {
             new DomainVerificationFile("MP_verify_Ab12Cd34.txt", "Ab12Cd34\r\n");
     private static final DomainIcpFiling OF_BRAND = new DomainIcpFiling("<b>酒厂</b>", "", "川ICP备22222222号", "", "");
 
-    private final FilingService filings = APPLICATION.the(FilingService.class);
+    private final IcpFilingService icpFilingService = APPLICATION.the(IcpFilingService.class);
     private final MapSettingService maps = APPLICATION.the(MapSettingService.class);
 
     private static List<String> as(TestOrganisation who, Role role, Supplier<List<FieldFault>> change) {
@@ -73,8 +73,8 @@ class FilingsIT {
     void removeAll() {
         BRAND.admin.send("DELETE", "domains/" + DOMAIN);
         OTHER.admin.send("DELETE", "domains/" + DOMAIN);
-        asOperator(() -> filings.save(PLATFORM, DomainIcpFiling.NONE));
-        asOperator(() -> filings.removeFile(PLATFORM, WECHAT.name()));
+        asOperator(() -> icpFilingService.save(PLATFORM, DomainIcpFiling.NONE));
+        asOperator(() -> icpFilingService.removeFile(PLATFORM, WECHAT.name()));
         showMaps(OPERATORS, Role.OPERATOR, true);
     }
 
@@ -83,8 +83,8 @@ class FilingsIT {
         assertThat(HostReply.get(ITEM).text()).doesNotContain("filing-");
         DomainIcpFiling operators = new DomainIcpFiling(
                 "运营公司", "91350200MA2YJ1XR9G", "京ICP备11111111号-1", "京公网安备11010502030123号", "京网信备33333333号");
-        assertThat(asOperator(() -> filings.save(PLATFORM, operators))).isEmpty();
-        assertThat(asBrand(() -> filings.save(DOMAIN, OF_BRAND))).isEmpty();
+        assertThat(asOperator(() -> icpFilingService.save(PLATFORM, operators))).isEmpty();
+        assertThat(asBrand(() -> icpFilingService.save(DOMAIN, OF_BRAND))).isEmpty();
 
         assertThat(List.of(ITEM, "/legal/"))
                 .allSatisfy(path -> assertThat(HostReply.get(path).text())
@@ -98,28 +98,30 @@ class FilingsIT {
 
     @Test
     void aNumberWithATypingErrorOrWithoutDigitsIsNotStored() {
-        assertThat(asBrand(() -> filings.save(DOMAIN, new DomainIcpFiling("酒厂", "91350200MA2YJ1XR9H", "申请中", "", ""))))
+        assertThat(asBrand(() ->
+                        icpFilingService.save(DOMAIN, new DomainIcpFiling("酒厂", "91350200MA2YJ1XR9H", "申请中", "", ""))))
                 .containsExactly("registration.check-bad", "filing.number-bad");
-        assertThat(filings.footer(DOMAIN)).isEmpty();
+        assertThat(icpFilingService.footer(DOMAIN)).isEmpty();
     }
 
     @Test
     void aFileIsPlainTextUnderItsOwnDomainOnly() {
         String path = "/" + WECHAT.name();
-        assertThat(asBrand(() -> filings.addFile(DOMAIN, WECHAT))).isEmpty();
+        assertThat(asBrand(() -> icpFilingService.addFile(DOMAIN, WECHAT))).isEmpty();
         assertThat(HostReply.get(DOMAIN + ":443", path).text())
                 .contains(" 200 ", "nosniff")
                 .endsWith("\r\n\r\nAb12Cd34");
         assertThat(HostReply.get(PLATFORM_HOST, path).status()).isNotEqualTo(200);
 
-        asOperator(() -> filings.addFile(PLATFORM, new DomainVerificationFile(WECHAT.name(), "other")));
+        asOperator(() -> icpFilingService.addFile(PLATFORM, new DomainVerificationFile(WECHAT.name(), "other")));
         assertThat(HostReply.get(PLATFORM_HOST, path).text()).endsWith("other");
         assertThat(HostReply.get("stranger.example", path).status()).isEqualTo(421);
 
-        asBrand(() -> filings.addFile(DOMAIN, new DomainVerificationFile("baidu_verify_code-1.html", "1a2b")));
+        asBrand(() -> icpFilingService.addFile(DOMAIN, new DomainVerificationFile("baidu_verify_code-1.html", "1a2b")));
         assertThat(HostReply.get(DOMAIN, "/baidu_verify_code-1.html").text()).contains("text/plain");
 
-        assertThat(asBrand(() -> filings.removeFile(DOMAIN, WECHAT.name()))).isEmpty();
+        assertThat(asBrand(() -> icpFilingService.removeFile(DOMAIN, WECHAT.name())))
+                .isEmpty();
         assertThat(HostReply.get(DOMAIN, path).status()).isNotEqualTo(200);
     }
 
@@ -133,35 +135,35 @@ class FilingsIT {
                         "static/region-cells.txt",
                         "long-enough.js"))
                 .allSatisfy(name -> assertThat(
-                                asBrand(() -> filings.addFile(DOMAIN, new DomainVerificationFile(name, "a"))))
+                                asBrand(() -> icpFilingService.addFile(DOMAIN, new DomainVerificationFile(name, "a"))))
                         .containsExactly("filing.file-name-bad"));
         assertThat(List.of("<script>", "alert(1)", "", "a".repeat(501)))
-                .allSatisfy(text -> assertThat(
-                                asBrand(() -> filings.addFile(DOMAIN, new DomainVerificationFile(WECHAT.name(), text))))
+                .allSatisfy(text -> assertThat(asBrand(() ->
+                                icpFilingService.addFile(DOMAIN, new DomainVerificationFile(WECHAT.name(), text))))
                         .containsExactly("filing.file-content-bad"));
     }
 
     @Test
     void onlyTheOwnerOfADomainChangesIt() {
         assertThat(List.of(
-                        asBrand(() -> filings.addFile(PLATFORM, WECHAT)),
-                        asBrand(() -> filings.save("unknown.example", OF_BRAND)),
-                        asOperator(() -> filings.addFile(DOMAIN, WECHAT)),
-                        as(OTHER.organisation, Role.BRAND_ADMIN, () -> filings.save(DOMAIN, OF_BRAND))))
+                        asBrand(() -> icpFilingService.addFile(PLATFORM, WECHAT)),
+                        asBrand(() -> icpFilingService.save("unknown.example", OF_BRAND)),
+                        asOperator(() -> icpFilingService.addFile(DOMAIN, WECHAT)),
+                        as(OTHER.organisation, Role.BRAND_ADMIN, () -> icpFilingService.save(DOMAIN, OF_BRAND))))
                 .containsOnly(List.of("filing.not-own"));
-        assertThatThrownBy(() -> as(BRAND.organisation, Role.BRAND_USER, () -> filings.save(DOMAIN, OF_BRAND)))
+        assertThatThrownBy(() -> as(BRAND.organisation, Role.BRAND_USER, () -> icpFilingService.save(DOMAIN, OF_BRAND)))
                 .isInstanceOf(AccessDeniedException.class);
     }
 
     @Test
     void theNextOwnerOfADomainInheritsNothing() {
-        asBrand(() -> filings.save(DOMAIN, OF_BRAND));
-        asBrand(() -> filings.addFile(DOMAIN, WECHAT));
+        asBrand(() -> icpFilingService.save(DOMAIN, OF_BRAND));
+        asBrand(() -> icpFilingService.addFile(DOMAIN, WECHAT));
         BRAND.admin.send("DELETE", "domains/" + DOMAIN);
         validate(OTHER);
 
-        assertThat(OTHER.organisation.as(Role.BRAND_ADMIN, () -> filings.entries(DOMAIN)))
-                .contains(new FilingService.DomainEntries(DomainIcpFiling.NONE, List.of()));
+        assertThat(OTHER.organisation.as(Role.BRAND_ADMIN, () -> icpFilingService.entries(DOMAIN)))
+                .contains(new IcpFilingService.DomainEntries(DomainIcpFiling.NONE, List.of()));
     }
 
     @Test

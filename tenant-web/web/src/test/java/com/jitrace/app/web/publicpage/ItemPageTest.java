@@ -479,8 +479,8 @@ class ItemPageTest {
         return new ItemPage(verdict, asked(language, Map.of()), PackPageContent.NONE, BrandContent.NONE);
     }
 
-    private static PageRequest asked(Language language, Map<String, String> parameters) {
-        return PageRequest.of(
+    private static ItemPageParameters asked(Language language, Map<String, String> parameters) {
+        return ItemPageParameters.of(
                 new ItemPageAddress(Optional.empty(), "ABC"),
                 "http://127.0.0.1:8080",
                 Texts.in(language),

@@ -14,7 +14,7 @@ public final class ShownItems {
     public static ItemPage page(Batch batch, int index) {
         TestApplication application = TestApplication.running();
         String code = batch.code(index);
-        PageRequest asked = PageRequest.of(
+        ItemPageParameters asked = ItemPageParameters.of(
                 ItemPageAddress.ofPath("/c/" + code).orElseThrow(),
                 "https://check.example",
                 Texts.in(Language.ENGLISH),

@@ -48,7 +48,7 @@ class VerdictCardTest {
         VerdictWording wording = new VerdictWording(verdict(state, reasons), Texts.in(Language.ENGLISH));
         VerdictCard card = new VerdictCard(
                 wording,
-                PageRequest.of(
+                ItemPageParameters.of(
                         new ItemPageAddress(Optional.empty(), "ABC"), "", Texts.in(Language.ENGLISH), name -> null));
 
         assertThat(List.of(wording.colour(), card.symbol(), wording.label())).containsExactly(colour, symbol, label);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.publicpage.script.ScriptWordsServlet;
+import com.jitrace.app.web.publicpage.script.ScriptTextsServlet;
 import com.jitrace.chain.merkle.Hash;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -53,7 +53,7 @@ class VerifierFileTest {
         Matcher order = Pattern.compile("const order = \\[(.*?)\\];").matcher(Files.readString(VERIFIER));
         assertThat(order.find()).isTrue();
 
-        var words = ScriptWordsServlet.words(Texts.in(Language.CHINESE));
+        var words = ScriptTextsServlet.words(Texts.in(Language.CHINESE));
         for (String step : order.group(1).replace("'", "").split(", ")) {
             assertThat(words).as(step).containsKey("check." + step + ".ok");
         }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.consumer.availability.RestoreDataGap;
 import com.jitrace.app.consumer.availability.RestoreGapRepository;
 import com.jitrace.app.consumer.availability.ScanVerdictService;
-import com.jitrace.app.consumer.hiddencode.SealService;
+import com.jitrace.app.consumer.hiddencode.SealSettingService;
 import com.jitrace.app.consumer.ownership.OwnerScenes;
 import com.jitrace.app.consumer.ownership.TestOwner;
 import com.jitrace.app.consumer.scananalysis.CodeCopyMark;
@@ -223,7 +223,8 @@ class WarningsEverywhereIT {
     private void checksAndOpenings(TestBrand brand) throws IOException {
         String product = brand.product("Sealed");
         brand.organisation.as(
-                Role.BRAND_ADMIN, () -> APPLICATION.the(SealService.class).setWatched(product, true));
+                Role.BRAND_ADMIN,
+                () -> APPLICATION.the(SealSettingService.class).setWatched(product, true));
         Batch wine = brand.released(product, 2);
         brand.hiddenCodes(wine);
         Drinker drinker = new Drinker();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.code.CodeOrderService;
-import com.jitrace.app.goods.custody.HeldGoodsService;
+import com.jitrace.app.goods.custody.GoodsInCustodyService;
 import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.insight.stock.GoodsRow;
@@ -153,7 +153,7 @@ class LargeListsIT {
         assertThat(ORDERS)
                 .isGreaterThan(ProductCatalogue.ROWS_MAX)
                 .isGreaterThan(CodeOrderService.ROWS_MAX)
-                .isGreaterThan(HeldGoodsService.ROWS_MAX);
+                .isGreaterThan(GoodsInCustodyService.ROWS_MAX);
         assertThat(follow("products", Reply::rows)).hasSize(ORDERS + 1).doesNotHaveDuplicates();
         assertThat(follow("batches", Reply::rows)).hasSize(ORDERS + 1).doesNotHaveDuplicates();
         assertThat(follow("stock", page -> page.rows("stock")))

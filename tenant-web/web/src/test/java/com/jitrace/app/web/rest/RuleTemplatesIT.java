@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.extension.InstalledPackRegistry;
-import com.jitrace.app.extension.editing.OperandReader;
+import com.jitrace.app.extension.editing.RuleOperandReader;
 import com.jitrace.app.extension.editing.RuleSetDraftService;
 import com.jitrace.app.extension.editing.RuleSetService;
 import com.jitrace.app.extension.editing.RuleWording;
@@ -81,7 +81,7 @@ class RuleTemplatesIT {
                 RuleWording wording = new RuleWording(template, Texts.in(language));
                 assertThat(rows).isNotEmpty().allSatisfy(row -> {
                     Fact fact = wording.facts().find(row.fact()).orElseThrow();
-                    assertThat(new OperandReader(wording).read(fact, wording.operand(fact, row.operand())))
+                    assertThat(new RuleOperandReader(wording).read(fact, wording.operand(fact, row.operand())))
                             .isEqualTo(row.operand());
                 });
             }

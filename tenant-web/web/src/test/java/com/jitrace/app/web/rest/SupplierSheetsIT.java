@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.tenancy.OrganisationActivity;
-import com.jitrace.app.supply.receiving.GateClearingService;
+import com.jitrace.app.supply.receiving.GateReturnService;
 import com.jitrace.app.supply.receiving.WaitingScanService;
 import com.jitrace.app.supply.trace.HeldPartService;
 import com.jitrace.app.testing.TestApplication;
@@ -198,8 +198,8 @@ class SupplierSheetsIT {
         String item = elsewhere.scan("E-1").getString("item");
         assertThat(BRAND.organisation.as(
                         Role.CLERK,
-                        () -> APPLICATION.the(GateClearingService.class).sendBack(item, "Unpainted")))
-                .isInstanceOf(GateClearingService.Cleared.class);
+                        () -> APPLICATION.the(GateReturnService.class).sendBack(item, "Unpainted")))
+                .isInstanceOf(GateReturnService.Cleared.class);
         APPLICATION.settleAndPublish();
         assertThat(stop("E-1").getString("addressee")).isEqualTo(foundry.party());
 

@@ -2,7 +2,7 @@ package com.jitrace.app.web.testing;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnableItemFinder;
-import com.jitrace.app.consumer.ownership.OwnerRequest;
+import com.jitrace.app.consumer.ownership.SignedOwnerRequest;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.entry.OwnerClaimStatement;
 import com.jitrace.chain.merkle.DomainSeparationTag;
@@ -43,9 +43,9 @@ public record OwnerKey(String code, SecretKey secret) {
     /** The body of a signed request. */
     public Body request(String act, String subject) {
         OwnableItem item = item();
-        long end = item.now() + OwnerRequest.VALID_MAX.toMillis();
+        long end = item.now() + SignedOwnerRequest.VALID_MAX.toMillis();
         String since = item.verdict().owner().orElseThrow().since().entry();
-        String signed = new OwnerRequest(subject, end, "").signed(act, item.chain(), item.name(), since);
+        String signed = new SignedOwnerRequest(subject, end, "").signed(act, item.chain(), item.name(), since);
         return Body.of("for", subject).and("notAfter", end).and("sig", sign(signed.getBytes(StandardCharsets.UTF_8)));
     }
 

@@ -8,18 +8,18 @@ import com.jitrace.app.web.monitoring.PublicDeadlineFilter;
 import com.jitrace.app.web.publicpage.BrandDomainFilter;
 import com.jitrace.app.web.publicpage.DigitalLinkResponses;
 import com.jitrace.app.web.publicpage.ElectronicLabelServlet;
+import com.jitrace.app.web.publicpage.Gs1ResolverDescriptionServlet;
 import com.jitrace.app.web.publicpage.HiddenCodeServlet;
 import com.jitrace.app.web.publicpage.ItemServlet;
 import com.jitrace.app.web.publicpage.MediaServlet;
 import com.jitrace.app.web.publicpage.PassportLinks;
 import com.jitrace.app.web.publicpage.PassportServlet;
-import com.jitrace.app.web.publicpage.ResolverServlet;
 import com.jitrace.app.web.publicpage.SupplierSheetServlet;
 import com.jitrace.app.web.publicpage.VendorCodeLookup;
 import com.jitrace.app.web.publicpage.VerificationFileFilter;
 import com.jitrace.app.web.publicpage.script.LanguageFileServlet;
 import com.jitrace.app.web.publicpage.trust.LegalServlet;
-import com.jitrace.app.web.rest.DescriptionServlet;
+import com.jitrace.app.web.rest.OpenApiServlet;
 import com.jitrace.app.web.rest.RestApplication;
 import com.jitrace.app.web.sdk.SdkServlet;
 import com.jitrace.app.web.security.IdempotencyFilter;
@@ -62,9 +62,9 @@ public final class WebBeans implements Extension {
             SupplierSheetServlet.class,
             LegalServlet.class,
             MediaServlet.class,
-            ResolverServlet.class,
+            Gs1ResolverDescriptionServlet.class,
             ChainServlet.class,
-            DescriptionServlet.class,
+            OpenApiServlet.class,
             SdkServlet.class);
 
     private static final List<Class<?>> PUBLIC = List.of(
@@ -107,7 +107,7 @@ public final class WebBeans implements Extension {
             "console.insight.ProductList",
             "console.layout.PageAddress",
             "console.layout.ConsolePageContext",
-            "console.partner.TiersPage",
+            "console.partner.PartnerTreePage",
             "console.site.SiteList",
             "security.signin.PasskeySignIn",
             "security.signin.SignInFlow",

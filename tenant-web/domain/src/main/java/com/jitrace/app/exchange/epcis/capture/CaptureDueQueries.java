@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.epcis.capture;
 
 import com.jitrace.app.exchange.epcis.work.EpcisDueQueries;
-import com.jitrace.app.insight.numbers.ChangeStampQueries;
+import com.jitrace.app.insight.numbers.TableChangeQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -9,7 +9,7 @@ import java.util.List;
 
 /** Tells the background work when captures are due, and open pages when they have changed. */
 @ApplicationScoped
-class CaptureDueQueries implements EpcisDueQueries, ChangeStampQueries {
+class CaptureDueQueries implements EpcisDueQueries, TableChangeQueries {
     private final SigningPartyFinder signingPartyFinder;
 
     @Inject
@@ -21,7 +21,7 @@ class CaptureDueQueries implements EpcisDueQueries, ChangeStampQueries {
     public List<Sql> dueTimes() {
         return List.of(
                 CaptureJobRepository.dueTime(),
-                OpenEventRepository.dueTime(),
+                PendingEpcisEventRepository.dueTime(),
                 EpcisAnchorRepository.dueTime(signingPartyFinder.areAllowed()));
     }
 

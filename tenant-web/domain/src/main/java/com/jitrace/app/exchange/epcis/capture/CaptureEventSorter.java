@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 final class CaptureEventSorter {
     private final RunningEpcisCapture capture;
     private final EpcisCaptureRepository rows;
-    private final OpenEventRepository open;
+    private final PendingEpcisEventRepository open;
     private final long now;
     private final Map<Integer, ValidatedEpcisEvent> events;
     private final Map<Integer, EpcisHoldReason> holds;
@@ -24,7 +24,7 @@ final class CaptureEventSorter {
     private final Set<Integer> moved;
 
     CaptureEventSorter(
-            OpenEventRepository openEventRepository,
+            PendingEpcisEventRepository openEventRepository,
             RunningEpcisCapture capture,
             EpcisCaptureRepository rows,
             long now) {
@@ -68,7 +68,7 @@ final class CaptureEventSorter {
 
     /** Writes what stays open, and returns the events that are new. */
     List<ValidatedEpcisEvent> write() {
-        List<OpenEventRepository.OpenEvent> earlier = open.of(events.values());
+        List<PendingEpcisEventRepository.OpenEvent> earlier = open.of(events.values());
         open.delete(earlier.stream().filter(row -> row.hold().refuses()).toList());
         if (!earlier.isEmpty()) {
             updateWaiting(earlier.stream().filter(row -> !row.hold().refuses()).toList());
@@ -96,7 +96,7 @@ final class CaptureEventSorter {
         return fresh;
     }
 
-    private void updateWaiting(List<OpenEventRepository.OpenEvent> waiting) {
+    private void updateWaiting(List<PendingEpcisEventRepository.OpenEvent> waiting) {
         Map<String, Integer> places = new HashMap<>();
         Set<String> withdrawn = new HashSet<>();
         events.forEach((place, event) -> {
@@ -113,8 +113,8 @@ final class CaptureEventSorter {
                 false,
                 row -> List.of(NoMovementReason.DECLARED_WRONG.of(0)),
                 now);
-        List<OpenEventRepository.OpenEvent> ended = new ArrayList<>();
-        for (OpenEventRepository.OpenEvent row : waiting) {
+        List<PendingEpcisEventRepository.OpenEvent> ended = new ArrayList<>();
+        for (PendingEpcisEventRepository.OpenEvent row : waiting) {
             EpcisHoldReason hold = holds.get(places.get(row.key()));
             if (hold != null) {
                 EpcisHoldReason merged = new EpcisHoldReason(

@@ -10,7 +10,7 @@ import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.app.limit.ReadMemoryBudget;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.CursorRepository;
+import com.jitrace.app.sync.readmodel.ReadModelCursorRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -31,9 +31,9 @@ class CaptureProcessingTask implements EpcisTask {
     private final PartnerStorageQuota partnerStorageQuota;
     private final CaptureJobRepository captureJobRepository;
     private final EpcisAnchorRepository epcisAnchorRepository;
-    private final OpenEventRepository openEventRepository;
+    private final PendingEpcisEventRepository pendingEpcisEventRepository;
     private final EpcisEventRepository epcisEventRepository;
-    private final CursorRepository cursorRepository;
+    private final ReadModelCursorRepository readModelCursorRepository;
 
     @Inject
     CaptureProcessingTask(
@@ -45,9 +45,9 @@ class CaptureProcessingTask implements EpcisTask {
             PartnerStorageQuota partnerStorageQuota,
             CaptureJobRepository captureJobRepository,
             EpcisAnchorRepository epcisAnchorRepository,
-            OpenEventRepository openEventRepository,
+            PendingEpcisEventRepository pendingEpcisEventRepository,
             EpcisEventRepository epcisEventRepository,
-            CursorRepository cursorRepository) {
+            ReadModelCursorRepository readModelCursorRepository) {
         this.unitOfWork = unitOfWork;
         this.captureSenderContext = captureSenderContext;
         this.epcisStepPlanner = epcisStepPlanner;
@@ -56,9 +56,9 @@ class CaptureProcessingTask implements EpcisTask {
         this.partnerStorageQuota = partnerStorageQuota;
         this.captureJobRepository = captureJobRepository;
         this.epcisAnchorRepository = epcisAnchorRepository;
-        this.openEventRepository = openEventRepository;
+        this.pendingEpcisEventRepository = pendingEpcisEventRepository;
         this.epcisEventRepository = epcisEventRepository;
-        this.cursorRepository = cursorRepository;
+        this.readModelCursorRepository = readModelCursorRepository;
     }
 
     @Override
@@ -128,7 +128,7 @@ class CaptureProcessingTask implements EpcisTask {
 
     private void plan(RunningEpcisCapture capture) {
         DuplicateEventFilter arrived = unitOfWork.inTransaction(() -> new DuplicateEventFilter(
-                cursorRepository.height(), openEventRepository, epcisEventRepository, capture.rows()));
+                readModelCursorRepository.height(), pendingEpcisEventRepository, epcisEventRepository, capture.rows()));
         EpcisStepPlan plan = epcisStepPlanner.plan(arrived.toRun, arrived.backlog, capture.allOrNothing);
         long now = unitOfWork.now();
         capture.change(unitOfWork, rows -> {
@@ -160,7 +160,7 @@ class CaptureProcessingTask implements EpcisTask {
                                     "Something broke on our side. Send the document again, and tell the operators if this happens twice.")),
                     now);
         }
-        CaptureEventSorter result = new CaptureEventSorter(openEventRepository, capture, rows, now);
+        CaptureEventSorter result = new CaptureEventSorter(pendingEpcisEventRepository, capture, rows, now);
         if (stopped) {
             result.rollBack();
         }

@@ -31,7 +31,7 @@ final class DuplicateEventFilter {
 
     DuplicateEventFilter(
             long height,
-            OpenEventRepository openEventRepository,
+            PendingEpcisEventRepository pendingEpcisEventRepository,
             EpcisEventRepository epcisEventRepository,
             EpcisCaptureRepository rows) {
 
@@ -48,16 +48,18 @@ final class DuplicateEventFilter {
                                 : Stream.of(event.key()))
                         .toList());
 
-        List<OpenEventRepository.OpenEvent> held = openEventRepository.of(events.values()).stream()
+        List<PendingEpcisEventRepository.OpenEvent> held = pendingEpcisEventRepository.of(events.values()).stream()
                 .filter(row -> !row.hold().refuses())
                 .toList();
         ownWaiting = held.stream().filter(row -> row.capture() == rows.number()).count();
         Map<String, List<String>> rests = held.stream()
                 .collect(Collectors.toMap(
-                        OpenEventRepository.OpenEvent::key, row -> row.hold().rest(), (one, copy) -> one));
+                        PendingEpcisEventRepository.OpenEvent::key,
+                        row -> row.hold().rest(),
+                        (one, copy) -> one));
         backlog = new CaptureBacklog(
                 rests,
-                openEventRepository.unfilledUnits(rests.keySet()),
+                pendingEpcisEventRepository.unfilledUnits(rests.keySet()),
                 events.values().stream()
                         .map(ValidatedEpcisEvent::id)
                         .filter(id -> anyDeclared && hashes.containsKey(ValidatedEpcisEvent.key(id, true)))

@@ -349,9 +349,9 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
                         .toList(),
                 now);
         longRowRepository.insert(
-                "REPLACE INTO epcis_hold (capture, " + OpenEventRepository.HOLD_COLUMNS + ")",
+                "REPLACE INTO epcis_hold (capture, " + PendingEpcisEventRepository.HOLD_COLUMNS + ")",
                 holds.stream()
-                        .map(one -> OpenEventRepository.values(number, one))
+                        .map(one -> PendingEpcisEventRepository.values(number, one))
                         .toList());
         Sql.of(
                         "DELETE FROM epcis_step WHERE capture = ? AND state <> 'DONE' AND place IN (?)",
@@ -364,8 +364,10 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
     }
 
     Map<Integer, EpcisHoldReason> holds() {
-        return Sql.of("SELECT " + OpenEventRepository.HOLD_COLUMNS + " FROM epcis_hold WHERE capture = ?", number)
-                .list(session, OpenEventRepository::hold)
+        return Sql.of(
+                        "SELECT " + PendingEpcisEventRepository.HOLD_COLUMNS + " FROM epcis_hold WHERE capture = ?",
+                        number)
+                .list(session, PendingEpcisEventRepository::hold)
                 .stream()
                 .collect(Collectors.toMap(EpcisHoldReason::place, hold -> hold));
     }

@@ -44,11 +44,11 @@ public final class EpcisDocument {
             byte[] head = in.readNBytes(LOOK_AHEAD_BYTES);
             in.reset();
             if (new String(head, StandardCharsets.ISO_8859_1).matches("(?s)[^!-~]*<.*")) {
-                new XmlDocumentReader(limits, document).read(in);
+                new EpcisXmlReader(limits, document).read(in);
             } else {
                 in.skipNBytes(
                         Arrays.mismatch(head, BYTE_ORDER_MARK) == BYTE_ORDER_MARK.length ? BYTE_ORDER_MARK.length : 0);
-                JsonDocumentReader.read(in, limits, reader -> reader.readInto(document));
+                EpcisJsonReader.read(in, limits, reader -> reader.readInto(document));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -60,7 +60,7 @@ public final class EpcisDocument {
     /** Reads any JSON object within the limits of an event, such as a query; throws {@link EpcisException}. */
     public static JsonObject readObject(InputStream bytes) {
         LimitedDocumentStream limits = new LimitedDocumentStream(bytes);
-        return JsonDocumentReader.read(limits, limits, JsonDocumentReader::whole);
+        return EpcisJsonReader.read(limits, limits, EpcisJsonReader::whole);
     }
 
     void add(String text, String fault) {

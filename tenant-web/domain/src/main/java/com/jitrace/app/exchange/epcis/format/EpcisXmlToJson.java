@@ -82,7 +82,7 @@ final class EpcisXmlToJson {
                 .build();
     }
 
-    /** The text was written by {@link XmlDocumentReader}, so it has no DTD. */
+    /** The text was written by {@link EpcisXmlReader}, so it has no DTD. */
     private static Element parse(String kept) {
         try {
             DocumentBuilder parser = SPARE_PARSERS.poll();

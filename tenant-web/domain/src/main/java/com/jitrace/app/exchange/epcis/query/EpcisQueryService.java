@@ -2,7 +2,7 @@ package com.jitrace.app.exchange.epcis.query;
 
 import com.jitrace.app.exchange.epcis.format.EpcisDocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisException;
-import com.jitrace.app.exchange.epcis.history.RecordEventTask;
+import com.jitrace.app.exchange.epcis.history.EpcisEventGenerationTask;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.exchange.epcis.store.EpcisIndexedField;
 import com.jitrace.app.organisation.account.Allowed;
@@ -25,7 +25,7 @@ public class EpcisQueryService {
     private static final int COUNTED_PAGES_MAX = 20;
 
     private final UnitOfWork unitOfWork;
-    private final RecordEventTask recordEventTask;
+    private final EpcisEventGenerationTask epcisEventGenerationTask;
     private final TeamService teamService;
     private final EpcisEventQueries.Factory epcisEventQueriesFactory;
     private final EpcisFilterQueries epcisFilterQueries;
@@ -34,13 +34,13 @@ public class EpcisQueryService {
     @Inject
     EpcisQueryService(
             UnitOfWork unitOfWork,
-            RecordEventTask recordEventTask,
+            EpcisEventGenerationTask epcisEventGenerationTask,
             TeamService teamService,
             EpcisEventQueries.Factory epcisEventQueriesFactory,
             EpcisFilterQueries epcisFilterQueries,
             EpcisEventRepository epcisEventRepository) {
         this.unitOfWork = unitOfWork;
-        this.recordEventTask = recordEventTask;
+        this.epcisEventGenerationTask = epcisEventGenerationTask;
         this.teamService = teamService;
         this.epcisEventQueriesFactory = epcisEventQueriesFactory;
         this.epcisFilterQueries = epcisFilterQueries;
@@ -52,9 +52,9 @@ public class EpcisQueryService {
      *
      * @param token of the page, or "" for the first
      */
-    public EventPage page(Map<String, List<String>> parameters, String token, int perPage) {
+    public EpcisEventPage page(Map<String, List<String>> parameters, String token, int perPage) {
         OrganisationId self = teamService.leader().organisation();
-        EpcisEventQuery query = new EpcisEventQuery(parameters, link -> recordEventTask.entriesOf(self, link));
+        EpcisEventQuery query = new EpcisEventQuery(parameters, link -> epcisEventGenerationTask.entriesOf(self, link));
         if (token.isEmpty()) {
             requireCurrent();
         }
@@ -71,7 +71,7 @@ public class EpcisQueryService {
 
     /** Throws {@link EpcisException} while older records are being turned into events. */
     public void requireCurrent() {
-        if (!recordEventTask.catchUp(teamService.leader().organisation())) {
+        if (!epcisEventGenerationTask.catchUp(teamService.leader().organisation())) {
             throw new EpcisException(
                     EpcisException.Kind.NOT_YET, "Your records are being turned into events. Ask again in a moment.");
         }
@@ -85,7 +85,7 @@ public class EpcisQueryService {
                         EpcisException.Kind.QUERY_TOO_COMPLEX,
                         "So many events are not counted in advance. Leave maxEventCount out, or narrow the query.");
             }
-            EventPage page = search.page(next.get(), PAGE_EVENTS_MAX);
+            EpcisEventPage page = search.page(next.get(), PAGE_EVENTS_MAX);
             if (next.get().given() + page.events().size() > limit) {
                 throw new EpcisException(EpcisException.Kind.QUERY_TOO_LARGE, "More than " + limit + " events match.");
             }

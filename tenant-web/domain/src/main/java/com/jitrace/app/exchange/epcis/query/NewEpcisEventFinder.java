@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.epcis.query;
 
 import com.jitrace.app.exchange.epcis.format.EpcisDocumentWriter;
-import com.jitrace.app.exchange.epcis.history.RecordEventTask;
+import com.jitrace.app.exchange.epcis.history.EpcisEventGenerationTask;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -22,32 +22,33 @@ public class NewEpcisEventFinder {
     public record Found(List<EpcisDocumentWriter.Dated> events, long cursor, boolean complete) {}
 
     private final Databases databases;
-    private final RecordEventTask recordEventTask;
+    private final EpcisEventGenerationTask epcisEventGenerationTask;
     private final EpcisEventQueries.Factory epcisEventQueriesFactory;
     private final EpcisEventRepository epcisEventRepository;
 
     @Inject
     NewEpcisEventFinder(
             Databases databases,
-            RecordEventTask recordEventTask,
+            EpcisEventGenerationTask epcisEventGenerationTask,
             EpcisEventQueries.Factory epcisEventQueriesFactory,
             EpcisEventRepository epcisEventRepository) {
         this.databases = databases;
-        this.recordEventTask = recordEventTask;
+        this.epcisEventGenerationTask = epcisEventGenerationTask;
         this.epcisEventQueriesFactory = epcisEventQueriesFactory;
         this.epcisEventRepository = epcisEventRepository;
     }
 
     /** In the order of recording, whatever order and count the query asks for. */
     public Found after(OrganisationId organisation, long cursor, Map<String, List<String>> parameters) {
-        boolean current = recordEventTask.catchUp(organisation);
+        boolean current = epcisEventGenerationTask.catchUp(organisation);
         Map<String, List<String>> inOrder = new HashMap<>(parameters);
         inOrder.keySet().removeAll(Set.of("eventCountLimit", "maxEventCount"));
         inOrder.putAll(Map.of("orderBy", List.of("recordTime"), "orderDirection", List.of("ASC")));
-        EpcisEventQuery query = new EpcisEventQuery(inOrder, link -> recordEventTask.entriesOf(organisation, link));
+        EpcisEventQuery query =
+                new EpcisEventQuery(inOrder, link -> epcisEventGenerationTask.entriesOf(organisation, link));
         return databases.readOnly(organisation, () -> {
             long newest = epcisEventRepository.lastId();
-            EventPage page = epcisEventQueriesFactory
+            EpcisEventPage page = epcisEventQueriesFactory
                     .create(query)
                     .page(new PageToken(cursor, 0, newest, 0), EpcisQueryService.PAGE_EVENTS_MAX);
             return new Found(

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Turns the events of goods on their way that have {@linkplain EventPositionReader positions} into waypoints. Taking the same events again adds nothing. */
+/** Turns the events of goods on their way that have {@linkplain EpcisPositionReader positions} into waypoints. Taking the same events again adds nothing. */
 @ApplicationScoped
 class EpcisWaypointRecorder {
     private static final Set<String> STEPS =
@@ -64,7 +64,7 @@ class EpcisWaypointRecorder {
                                 .limit(EPCS_MAX)
                                 .toList(),
                         event.texts("bizTransactionList/bizTransaction"));
-                for (ReportedPosition position : EventPositionReader.of(event)) {
+                for (ReportedPosition position : EpcisPositionReader.of(event)) {
                     position.unreadable()
                             .ifPresentOrElse(
                                     why -> remarks.add(warning(place, why)),

@@ -1,13 +1,13 @@
 package com.jitrace.app.exchange.route.export;
 
-import com.jitrace.app.exchange.route.DocumentResult;
 import com.jitrace.app.exchange.route.IntegrationRoute;
+import com.jitrace.app.exchange.route.IntegrationRouteException;
+import com.jitrace.app.exchange.route.IntegrationRouteJson;
+import com.jitrace.app.exchange.route.IntegrationRouteKind;
+import com.jitrace.app.exchange.route.IntegrationRouteRepository;
 import com.jitrace.app.exchange.route.RouteDocument;
-import com.jitrace.app.exchange.route.RouteException;
-import com.jitrace.app.exchange.route.RouteJson;
-import com.jitrace.app.exchange.route.RouteKind;
+import com.jitrace.app.exchange.route.RouteDocumentResult;
 import com.jitrace.app.exchange.route.RouteReceiptService;
-import com.jitrace.app.exchange.route.RouteRepository;
 import com.jitrace.app.exchange.route.transport.RouteFiles;
 import com.jitrace.app.exchange.route.transport.RouteFolderOpener;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -33,36 +33,36 @@ public class OutgoingFileSender {
 
     private final UnitOfWork unitOfWork;
     private final RouteTableExportQueries routeTableExportQueries;
-    private final EventExportService eventExportService;
+    private final EpcisExportService epcisExportService;
     private final RouteFolderOpener routeFolderOpener;
     private final RouteReceiptService routeReceiptService;
-    private final RouteRepository routeRepository;
+    private final IntegrationRouteRepository integrationRouteRepository;
     private final RouteFileRepository routeFileRepository;
 
     @Inject
     OutgoingFileSender(
             UnitOfWork unitOfWork,
             RouteTableExportQueries routeTableExportQueries,
-            EventExportService eventExportService,
+            EpcisExportService epcisExportService,
             RouteFolderOpener routeFolderOpener,
             RouteReceiptService routeReceiptService,
-            RouteRepository routeRepository,
+            IntegrationRouteRepository integrationRouteRepository,
             RouteFileRepository routeFileRepository) {
         this.unitOfWork = unitOfWork;
         this.routeTableExportQueries = routeTableExportQueries;
-        this.eventExportService = eventExportService;
+        this.epcisExportService = epcisExportService;
         this.routeFolderOpener = routeFolderOpener;
         this.routeReceiptService = routeReceiptService;
-        this.routeRepository = routeRepository;
+        this.integrationRouteRepository = integrationRouteRepository;
         this.routeFileRepository = routeFileRepository;
     }
 
     /** Returns whether more may be waiting. It opens the place in any case, so that a wrong address shows before there is something to send. */
-    public boolean sendNext(IntegrationRoute route, RouteKind kind) {
+    public boolean sendNext(IntegrationRoute route, IntegrationRouteKind kind) {
         Optional<OutgoingFile> left = unitOfWork.inTransaction(() -> routeFileRepository.undelivered(route));
         ExportProgress progress = route.state().progress().isEmpty()
                 ? new ExportProgress(0, "")
-                : RouteJson.read(route.state().progress(), ExportProgress.class);
+                : IntegrationRouteJson.read(route.state().progress(), ExportProgress.class);
         Optional<OutgoingFile.Next> next = left.isPresent() ? Optional.empty() : next(route, kind, progress.cursor());
         Optional<OutgoingFile> file =
                 next.map(one -> keep(route, one, progress.files())).or(() -> left);
@@ -76,7 +76,7 @@ public class OutgoingFileSender {
                         .filter(one -> !one.name().endsWith(MANIFEST))
                         .count()
                 >= UNCOLLECTED_MAX) {
-            throw new RouteException("routes.uncollected", UNCOLLECTED_MAX);
+            throw new IntegrationRouteException("routes.uncollected", UNCOLLECTED_MAX);
         }
         if (file.isPresent()) {
             files.write(
@@ -90,37 +90,38 @@ public class OutgoingFileSender {
 
     private OutgoingFile keep(IntegrationRoute route, OutgoingFile.Next next, long last) {
         return unitOfWork.inTransaction(() -> {
-            long number = routeRepository.fileNumberAfter(route.id(), last);
+            long number = integrationRouteRepository.fileNumberAfter(route.id(), last);
             // the route's id keeps apart the files of two routes to one folder
             String name =
                     next.file().name().replace(".", String.format(Locale.ROOT, "-%.8s-%08d.", route.id(), number));
             OutgoingFile file =
                     new OutgoingFile(name, next.file().count(), next.file().content());
-            routeRepository.keepProgress(route, RouteJson.write(new ExportProgress(number, next.cursor())));
+            integrationRouteRepository.keepProgress(
+                    route, IntegrationRouteJson.write(new ExportProgress(number, next.cursor())));
             routeFileRepository.keep(file, route);
             return file;
         });
     }
 
-    private Optional<OutgoingFile.Next> next(IntegrationRoute route, RouteKind kind, String cursor) {
+    private Optional<OutgoingFile.Next> next(IntegrationRoute route, IntegrationRouteKind kind, String cursor) {
         String format = route.setting("format");
-        if (kind.work() == RouteKind.Work.TABLES_OUT) {
+        if (kind.work() == IntegrationRouteKind.Work.TABLES_OUT) {
             return route.setting("table").equals("stock")
                     ? routeTableExportQueries.stock(cursor, format)
                     : routeTableExportQueries.movements(cursor, format);
         }
-        return eventExportService.after(cursor, format);
+        return epcisExportService.after(cursor, format);
     }
 
     private void noteSent(IntegrationRoute route, OutgoingFile file) {
         String id = route.receiptId(file.name());
         unitOfWork.inTransaction(() -> {
-            routeRepository.lock(route.id());
+            integrationRouteRepository.lock(route.id());
             routeFileRepository.forget(file, route);
             return routeReceiptService.replace(
                     route,
                     new RouteDocument(id, file.name(), id, ""),
-                    DocumentResult.of(DocumentResult.State.SENT, file.count(), List.of()));
+                    RouteDocumentResult.of(RouteDocumentResult.State.SENT, file.count(), List.of()));
         });
     }
 }

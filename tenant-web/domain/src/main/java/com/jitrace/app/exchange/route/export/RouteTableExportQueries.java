@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.route.export;
 
-import com.jitrace.app.exchange.route.RouteException;
+import com.jitrace.app.exchange.route.IntegrationRouteException;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -117,7 +117,7 @@ public class RouteTableExportQueries {
                                         one.place())))
                         .toList();
         if (held.size() > STOCK_ROWS_MAX) {
-            throw new RouteException("routes.stock-too-large", STOCK_ROWS_MAX);
+            throw new IntegrationRouteException("routes.stock-too-large", STOCK_ROWS_MAX);
         }
         OutgoingSpreadsheet table = table("stock", "items holder to region", held);
         return Optional.of(SecretTokens.sha256(table.csv()))

@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.route.goods;
 
-import com.jitrace.app.exchange.route.RouteFault;
+import com.jitrace.app.exchange.route.IntegrationRouteFault;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ScannedLabelText;
@@ -40,7 +40,7 @@ public class LabelLookup {
     public record FoundLabel(String text, GoodsSelection.Found named, OrganisationId brand, int items) {}
 
     /** @param found each item and unit once */
-    public record FoundLabels(List<FoundLabel> found, List<RouteFault> faults) {
+    public record FoundLabels(List<FoundLabel> found, List<IntegrationRouteFault> faults) {
         /** Rows of a list are numbered from 1 in this order. */
         public List<MovementStep> rows(BiFunction<Integer, FoundLabel, MovementStep> row) {
             return IntStream.range(0, found.size())
@@ -98,14 +98,14 @@ public class LabelLookup {
                         .toList(),
                 refusal -> {});
         Map<GoodsSelection.Found, FoundLabel> found = new LinkedHashMap<>();
-        List<RouteFault> faults = new ArrayList<>();
+        List<IntegrationRouteFault> faults = new ArrayList<>();
         for (String text : texts) {
             item(text, items.get(read.get(text)))
                     .or(() -> unit(text, units))
                     .ifPresentOrElse(
                             label -> found.putIfAbsent(label.named(), label),
-                            () -> faults.add(
-                                    RouteFault.of("routes.unknown-label").about(text)));
+                            () -> faults.add(IntegrationRouteFault.of("routes.unknown-label")
+                                    .about(text)));
         }
         return new FoundLabels(List.copyOf(found.values()), faults);
     }
@@ -123,7 +123,7 @@ public class LabelLookup {
     }
 
     /** Call it outside transactions. */
-    public List<RouteFault> faults(FoundLabels labels, ValidatedSteps checked) {
+    public List<IntegrationRouteFault> faults(FoundLabels labels, ValidatedSteps checked) {
         return checked.refusals().entrySet().stream()
                 .map(row -> fault(
                         labels.found().get(row.getKey() - 1).text(),
@@ -131,19 +131,19 @@ public class LabelLookup {
                 .toList();
     }
 
-    public static List<RouteFault> faults(RecordingResult.NotRecorded not) {
+    public static List<IntegrationRouteFault> faults(RecordingResult.NotRecorded not) {
         return not.refusals().stream()
-                .map(refusal -> RouteFault.worded(
+                .map(refusal -> IntegrationRouteFault.worded(
                         refusal.publicCode(), BilingualText.by(language -> refusal.sentence(Texts.in(language)))))
                 .toList();
     }
 
-    private RouteFault fault(String text, MovementRefusal refusal) {
+    private IntegrationRouteFault fault(String text, MovementRefusal refusal) {
         Function<Texts, String> sentence = texts -> refusal.blocked()
                 .map(goods -> refusal.sentence(
                         texts, text, 1, goodsNameQueries.parties().getOrDefault(goods.other(), goods.other())))
                 .orElseGet(() -> refusal.sentence(texts));
-        return RouteFault.worded(refusal.publicCode(), BilingualText.by(sentence.compose(Texts::in)))
+        return IntegrationRouteFault.worded(refusal.publicCode(), BilingualText.by(sentence.compose(Texts::in)))
                 .about(text);
     }
 }

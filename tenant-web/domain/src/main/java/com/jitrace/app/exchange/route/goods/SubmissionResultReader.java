@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.route.goods;
 
-import com.jitrace.app.exchange.route.RouteFault;
+import com.jitrace.app.exchange.route.IntegrationRouteFault;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.OutboxMessage;
@@ -24,7 +24,7 @@ public class SubmissionResultReader {
     }
 
     /** Empty while one is on its way; then the refusals, which are none if all are final. */
-    public Optional<List<RouteFault>> decided(List<Long> submissions) {
+    public Optional<List<IntegrationRouteFault>> decided(List<Long> submissions) {
         List<OutboxMessage> rows = submissions.stream()
                 .flatMap(id -> outbox.find(user.required().organisation(), id).stream())
                 .filter(row -> row.state() == OutboxMessage.State.FINAL || row.state() == OutboxMessage.State.REFUSED)
@@ -37,7 +37,7 @@ public class SubmissionResultReader {
                 : "routes.refused";
         return Optional.of(rows.stream()
                 .filter(row -> row.state() == OutboxMessage.State.REFUSED)
-                .map(row -> RouteFault.of(key, BilingualText.by(language -> row.advice(Texts.in(language)))))
+                .map(row -> IntegrationRouteFault.of(key, BilingualText.by(language -> row.advice(Texts.in(language)))))
                 .toList());
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.route.intake;
 
-import com.jitrace.app.exchange.route.RouteFault;
+import com.jitrace.app.exchange.route.IntegrationRouteFault;
 import com.jitrace.app.exchange.route.goods.LabelLookup;
 import com.jitrace.app.exchange.route.goods.ProductLookup;
 import com.jitrace.spi.connector.TradeDocument;
@@ -24,7 +24,7 @@ class DeliveryLabelFinder {
     private static final String PADDING = "00000";
 
     /** @param pieces how many items the labels must come to, or 0 */
-    record Contents(List<String> labels, List<RouteFault> leftOut, int pieces) {}
+    record Contents(List<String> labels, List<IntegrationRouteFault> leftOut, int pieces) {}
 
     private final LabelLookup labels;
     private final ProductLookup products;
@@ -39,7 +39,7 @@ class DeliveryLabelFinder {
         Map<String, HandlingUnit> dispensable = dispensable(delivery.units());
         Set<String> serials = labels.serialsAmong(delivery.goods());
         List<String> meant = new ArrayList<>();
-        List<RouteFault> leftOut = new ArrayList<>();
+        List<IntegrationRouteFault> leftOut = new ArrayList<>();
         int pieces = delivery.pieces();
         Set<String> seen = new HashSet<>();
         Queue<String> open = new ArrayDeque<>(delivery.goods());
@@ -53,14 +53,15 @@ class DeliveryLabelFinder {
                 open.addAll(unit.inner());
                 pieces -= unit.pieces();
                 if (unit.inner().isEmpty() || !unit.products().isEmpty()) {
-                    leftOut.add(RouteFault.of("routes.unit-without-codes").about(text));
+                    leftOut.add(IntegrationRouteFault.of("routes.unit-without-codes")
+                            .about(text));
                 }
             } else if (LabelLookup.isMeant(text)
                     || serials.contains(text)
                     || !delivery.units().isEmpty()) {
                 meant.add(text);
             } else {
-                leftOut.add(RouteFault.of("routes.no-label").about(text));
+                leftOut.add(IntegrationRouteFault.of("routes.no-label").about(text));
             }
         }
         return new Contents(meant, leftOut, Math.max(0, pieces));

@@ -1,9 +1,9 @@
 package com.jitrace.app.exchange.route.intake;
 
-import com.jitrace.app.exchange.route.DocumentResult;
 import com.jitrace.app.exchange.route.IntegrationRoute;
+import com.jitrace.app.exchange.route.IntegrationRouteFault;
 import com.jitrace.app.exchange.route.RouteDocument;
-import com.jitrace.app.exchange.route.RouteFault;
+import com.jitrace.app.exchange.route.RouteDocumentResult;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.exchange.route.RouteReceiptService;
 import com.jitrace.app.exchange.route.goods.LabelLookup;
@@ -56,13 +56,14 @@ class DeliveryShipmentRecorder {
         List<String> meant = contents.labels();
         if (meant.isEmpty()) {
             return routeReceiptService.issue(
-                    route, document, DocumentResult.of(DocumentResult.State.SKIPPED, 0, contents.leftOut()));
+                    route, document, RouteDocumentResult.of(RouteDocumentResult.State.SKIPPED, 0, contents.leftOut()));
         }
         if (meant.size() > GoodsSelection.Codes.CODES_MAX) {
             return routeReceiptService.issue(
                     route,
                     document,
-                    DocumentResult.failed(RouteFault.of("routes.too-many-goods", GoodsSelection.Codes.CODES_MAX)));
+                    RouteDocumentResult.failed(
+                            IntegrationRouteFault.of("routes.too-many-goods", GoodsSelection.Codes.CODES_MAX)));
         }
         LabelLookup.FoundLabels goods = labels.find(meant);
         Map<OrganisationId, String> receivers = goods.found().stream()
@@ -73,19 +74,19 @@ class DeliveryShipmentRecorder {
                         brand -> deliveryCustomerFinder
                                 .party(route, delivery.customer(), brand)
                                 .orElse("")));
-        List<RouteFault> faults = new ArrayList<>(goods.faults());
+        List<IntegrationRouteFault> faults = new ArrayList<>(goods.faults());
         int items =
                 goods.found().stream().mapToInt(LabelLookup.FoundLabel::items).sum();
         if (faults.isEmpty() && contents.pieces() > 0 && contents.pieces() != items) {
-            faults.add(RouteFault.of("routes.pieces", contents.pieces(), items));
+            faults.add(IntegrationRouteFault.of("routes.pieces", contents.pieces(), items));
         }
         if (receivers.containsValue("")) {
-            faults.addFirst(RouteFault.of("routes.no-partner")
+            faults.addFirst(IntegrationRouteFault.of("routes.no-partner")
                     .about(String.join(" / ", new LinkedHashSet<>(delivery.customer()))));
         }
         return faults.isEmpty()
                 ? record(route, document, delivery, goods, receivers, contents.leftOut())
-                : routeReceiptService.issue(route, document, DocumentResult.failed(faults));
+                : routeReceiptService.issue(route, document, RouteDocumentResult.failed(faults));
     }
 
     private RouteReceipt record(
@@ -94,7 +95,7 @@ class DeliveryShipmentRecorder {
             TradeDocument.Delivery delivery,
             LabelLookup.FoundLabels goods,
             Map<OrganisationId, String> receivers,
-            List<RouteFault> leftOut) {
+            List<IntegrationRouteFault> leftOut) {
         Optional<PlaceInput> where =
                 AreaHierarchy.readForChain(route.setting("region")).flatMap(region -> PlaceInput.read(region, ""));
         DespatchAdvice advice = DespatchAdvice.of(delivery.order(), delivery.number());
@@ -106,22 +107,23 @@ class DeliveryShipmentRecorder {
                 Optional.empty(),
                 delivery.values())));
         if (!checked.refusals().isEmpty()) {
-            return routeReceiptService.issue(route, document, DocumentResult.failed(labels.faults(goods, checked)));
+            return routeReceiptService.issue(
+                    route, document, RouteDocumentResult.failed(labels.faults(goods, checked)));
         }
         return movementService.record(
                 checked, write -> routeReceiptService.issue(route, document, () -> outcome(write.get(), leftOut)));
     }
 
-    private static DocumentResult outcome(RecordingResult recorded, List<RouteFault> leftOut) {
+    private static RouteDocumentResult outcome(RecordingResult recorded, List<IntegrationRouteFault> leftOut) {
         return switch (recorded) {
             case RecordingResult.Waiting waiting ->
-                new DocumentResult(
-                        DocumentResult.State.PENDING,
+                new RouteDocumentResult(
+                        RouteDocumentResult.State.PENDING,
                         waiting.items(),
                         waiting.outboxIds(),
                         "",
-                        RouteFault.withFindings(leftOut, waiting.findings()));
-            case RecordingResult.NotRecorded not -> DocumentResult.failed(LabelLookup.faults(not));
+                        IntegrationRouteFault.withFindings(leftOut, waiting.findings()));
+            case RecordingResult.NotRecorded not -> RouteDocumentResult.failed(LabelLookup.faults(not));
         };
     }
 }

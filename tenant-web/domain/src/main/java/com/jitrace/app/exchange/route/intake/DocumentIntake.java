@@ -1,11 +1,11 @@
 package com.jitrace.app.exchange.route.intake;
 
-import com.jitrace.app.exchange.route.DocumentResult;
 import com.jitrace.app.exchange.route.IntegrationRoute;
+import com.jitrace.app.exchange.route.IntegrationRouteException;
+import com.jitrace.app.exchange.route.IntegrationRouteFault;
+import com.jitrace.app.exchange.route.IntegrationRouteJson;
 import com.jitrace.app.exchange.route.RouteDocument;
-import com.jitrace.app.exchange.route.RouteException;
-import com.jitrace.app.exchange.route.RouteFault;
-import com.jitrace.app.exchange.route.RouteJson;
+import com.jitrace.app.exchange.route.RouteDocumentResult;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.exchange.route.RouteReceiptService;
 import com.jitrace.app.exchange.route.order.ShopOrderIntake;
@@ -45,7 +45,7 @@ public class DocumentIntake {
         TradeDocument kept = read instanceof TradeDocument.Order order ? ShopOrderIntake.withRegionOnly(order) : read;
         RouteDocument document = describe(route, kept, arrival);
         return document.content().isEmpty()
-                ? routeReceiptService.issue(route, document, DocumentResult.failed(tooLarge()))
+                ? routeReceiptService.issue(route, document, RouteDocumentResult.failed(tooLarge()))
                 : answer(route, document, kept);
     }
 
@@ -54,7 +54,7 @@ public class DocumentIntake {
         TradeDocument.Order kept = ShopOrderIntake.withRegionOnly(read);
         RouteDocument document = describe(route, kept, "");
         if (document.content().isEmpty()) {
-            throw new RouteException(tooLarge());
+            throw new IntegrationRouteException(tooLarge());
         }
         return shopOrderIntake.queue(organisation, route, document, kept);
     }
@@ -63,7 +63,7 @@ public class DocumentIntake {
     private static RouteDocument describe(IntegrationRoute route, TradeDocument kept, String arrival) {
         String content = switch (kept) {
             case TradeDocument.Order order -> ShopOrderJson.write(order);
-            case TradeDocument.Delivery delivery -> RouteJson.write(DeliveryJson.of(delivery));
+            case TradeDocument.Delivery delivery -> IntegrationRouteJson.write(DeliveryJson.of(delivery));
         };
         return new RouteDocument(
                 route.receiptId((kept instanceof TradeDocument.Order ? "order/" : "delivery/") + kept.id()),
@@ -72,13 +72,13 @@ public class DocumentIntake {
                 content.length() > CHARACTERS_MAX || kept.id().length() > ID_CHARACTERS_MAX ? "" : content);
     }
 
-    private static RouteFault tooLarge() {
-        return RouteFault.of("routes.document-too-large", CHARACTERS_MAX, ID_CHARACTERS_MAX);
+    private static IntegrationRouteFault tooLarge() {
+        return IntegrationRouteFault.of("routes.document-too-large", CHARACTERS_MAX, ID_CHARACTERS_MAX);
     }
 
     /** Tries some of the documents that are queued; false if there were none. */
     public boolean retryQueued(IntegrationRoute route) {
-        List<RouteReceipt> queued = routeReceiptService.inState(route, DocumentResult.State.QUEUED).stream()
+        List<RouteReceipt> queued = routeReceiptService.inState(route, RouteDocumentResult.State.QUEUED).stream()
                 .filter(receipt -> !receipt.document().isFile())
                 .toList();
         queued.forEach(receipt -> answer(route, receipt.document(), stored(receipt)));
@@ -111,13 +111,13 @@ public class DocumentIntake {
         return routeReceiptService.issue(
                 route,
                 new RouteDocument(route.receiptId("changed/" + document.id()), document.name(), document.arrival(), ""),
-                DocumentResult.failed(RouteFault.of("routes.delivery-changed")));
+                RouteDocumentResult.failed(IntegrationRouteFault.of("routes.delivery-changed")));
     }
 
     private static TradeDocument stored(RouteReceipt receipt) {
         String json = receipt.document().content();
         return JsonFactory.read(json).containsKey("destination")
                 ? ShopOrderJson.read(json)
-                : RouteJson.read(json, DeliveryJson.class).delivery();
+                : IntegrationRouteJson.read(json, DeliveryJson.class).delivery();
     }
 }

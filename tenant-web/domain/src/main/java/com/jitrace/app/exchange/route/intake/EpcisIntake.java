@@ -2,13 +2,13 @@ package com.jitrace.app.exchange.route.intake;
 
 import com.jitrace.app.exchange.epcis.capture.EpcisCapture;
 import com.jitrace.app.exchange.epcis.capture.EpcisCaptureService;
-import com.jitrace.app.exchange.epcis.capture.OpenEventService;
+import com.jitrace.app.exchange.epcis.capture.PendingEpcisEventService;
 import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import com.jitrace.app.exchange.epcis.format.EpcisException;
-import com.jitrace.app.exchange.route.DocumentResult;
 import com.jitrace.app.exchange.route.IntegrationRoute;
-import com.jitrace.app.exchange.route.RouteException;
-import com.jitrace.app.exchange.route.RouteFault;
+import com.jitrace.app.exchange.route.IntegrationRouteException;
+import com.jitrace.app.exchange.route.IntegrationRouteFault;
+import com.jitrace.app.exchange.route.RouteDocumentResult;
 import com.jitrace.app.text.BilingualText;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -20,15 +20,15 @@ import java.util.List;
 @ApplicationScoped
 class EpcisIntake {
     private final EpcisCaptureService epcisCaptureService;
-    private final OpenEventService openEventService;
+    private final PendingEpcisEventService pendingEpcisEventService;
 
     @Inject
-    EpcisIntake(EpcisCaptureService epcisCaptureService, OpenEventService openEventService) {
-        this.openEventService = openEventService;
+    EpcisIntake(EpcisCaptureService epcisCaptureService, PendingEpcisEventService pendingEpcisEventService) {
+        this.pendingEpcisEventService = pendingEpcisEventService;
         this.epcisCaptureService = epcisCaptureService;
     }
 
-    DocumentResult take(IntegrationRoute route, byte[] file) {
+    RouteDocumentResult take(IntegrationRoute route, byte[] file) {
         try {
             return outcome(epcisCaptureService.capture(
                     new ByteArrayInputStream(file),
@@ -37,56 +37,58 @@ class EpcisIntake {
                             : EpcisCapture.OnError.ROLLBACK));
         } catch (EpcisException e) {
             if (e.kind() == EpcisException.Kind.TOO_MANY) {
-                throw new RouteException("routes.busy");
+                throw new IntegrationRouteException("routes.busy");
             }
             return e.faults().isEmpty()
-                    ? DocumentResult.failed(RouteFault.of("routes.epcis", String.valueOf(e.getMessage())))
-                    : DocumentResult.failed(faults(e.faults()));
+                    ? RouteDocumentResult.failed(
+                            IntegrationRouteFault.of("routes.epcis", String.valueOf(e.getMessage())))
+                    : RouteDocumentResult.failed(faults(e.faults()));
         }
     }
 
-    DocumentResult look(String capture) {
+    RouteDocumentResult look(String capture) {
         return epcisCaptureService
                 .find(capture)
                 .map(EpcisIntake::outcome)
-                .orElseGet(() -> DocumentResult.failed(RouteFault.of("routes.capture-forgotten")));
+                .orElseGet(() -> RouteDocumentResult.failed(IntegrationRouteFault.of("routes.capture-forgotten")));
     }
 
-    DocumentResult runAgain(String capture) {
-        openEventService.runAgain(capture);
+    RouteDocumentResult runAgain(String capture) {
+        pendingEpcisEventService.runAgain(capture);
         return look(capture);
     }
 
-    private static DocumentResult outcome(EpcisCapture capture) {
-        List<RouteFault> remarks = new ArrayList<>(faults(capture.errors()));
+    private static RouteDocumentResult outcome(EpcisCapture capture) {
+        List<IntegrationRouteFault> remarks = new ArrayList<>(faults(capture.errors()));
         if (capture.waiting() + capture.onlyStored() > 0) {
-            remarks.add(RouteFault.of("captures.counts", capture.moved(), capture.waiting(), capture.onlyStored()));
+            remarks.add(IntegrationRouteFault.of(
+                    "captures.counts", capture.moved(), capture.waiting(), capture.onlyStored()));
         }
         remarks.addAll(faults(capture.warnings()));
         capture.notes()
-                .forEach(note -> remarks.add(RouteFault.worded(
+                .forEach(note -> remarks.add(IntegrationRouteFault.worded(
                         note.first().code(),
                         BilingualText.of(
                                 "captures.note", note.events(), note.first().detail()))));
-        return new DocumentResult(
+        return new RouteDocumentResult(
                 state(capture), capture.stored() + capture.repeated(), List.of(), capture.id(), remarks);
     }
 
-    private static DocumentResult.State state(EpcisCapture capture) {
+    private static RouteDocumentResult.State state(EpcisCapture capture) {
         if (capture.running()) {
-            return DocumentResult.State.PENDING;
+            return RouteDocumentResult.State.PENDING;
         } else if (!capture.success()
                 && (capture.stored() == 0 || capture.onError() == EpcisCapture.OnError.ROLLBACK)) {
-            return DocumentResult.State.FAILED;
+            return RouteDocumentResult.State.FAILED;
         }
-        return capture.waiting() > 0 ? DocumentResult.State.WAITING : DocumentResult.State.RECORDED;
+        return capture.waiting() > 0 ? RouteDocumentResult.State.WAITING : RouteDocumentResult.State.RECORDED;
     }
 
-    private static List<RouteFault> faults(List<EpcisEventFault> faults) {
+    private static List<IntegrationRouteFault> faults(List<EpcisEventFault> faults) {
         return faults.stream()
-                .map(fault -> new RouteFault(
+                .map(fault -> new IntegrationRouteFault(
                         fault.event(),
-                        RouteFault.EVENT,
+                        IntegrationRouteFault.EVENT,
                         "",
                         fault.code(),
                         BilingualText.of("routes.epcis", fault.detail()),

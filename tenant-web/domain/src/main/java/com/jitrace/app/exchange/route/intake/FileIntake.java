@@ -1,12 +1,12 @@
 package com.jitrace.app.exchange.route.intake;
 
 import com.jitrace.app.exchange.route.ConnectorCaller;
-import com.jitrace.app.exchange.route.DocumentResult;
 import com.jitrace.app.exchange.route.IntegrationRoute;
+import com.jitrace.app.exchange.route.IntegrationRouteException;
+import com.jitrace.app.exchange.route.IntegrationRouteFault;
+import com.jitrace.app.exchange.route.IntegrationRouteKind;
 import com.jitrace.app.exchange.route.RouteDocument;
-import com.jitrace.app.exchange.route.RouteException;
-import com.jitrace.app.exchange.route.RouteFault;
-import com.jitrace.app.exchange.route.RouteKind;
+import com.jitrace.app.exchange.route.RouteDocumentResult;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.exchange.route.RouteReceiptService;
 import com.jitrace.app.organisation.credential.SecretTokens;
@@ -50,8 +50,8 @@ public class FileIntake {
         this.documents = documents;
     }
 
-    public static int bytesMax(RouteKind kind) {
-        return (kind.work() == RouteKind.Work.EPCIS_IN ? EPCIS_MEBIBYTES_MAX : MEBIBYTES_MAX) << 20;
+    public static int bytesMax(IntegrationRouteKind kind) {
+        return (kind.work() == IntegrationRouteKind.Work.EPCIS_IN ? EPCIS_MEBIBYTES_MAX : MEBIBYTES_MAX) << 20;
     }
 
     /**
@@ -59,14 +59,15 @@ public class FileIntake {
      *
      * @param arrival the same when a run looks at the file again
      */
-    public List<RouteReceipt> take(IntegrationRoute route, RouteKind kind, String name, String arrival, byte[] file) {
+    public List<RouteReceipt> take(
+            IntegrationRoute route, IntegrationRouteKind kind, String name, String arrival, byte[] file) {
         RouteDocument whole = whole(route, name, arrival, file);
         Optional<RouteReceipt> earlier = routeReceiptService.find(whole.id()).filter(receipt -> receipt.answers(whole));
         if (earlier.isPresent()) {
             return List.of(earlier.get());
         }
         if (file.length > bytesMax(kind)) {
-            return refuse(route, whole, RouteFault.of("routes.file-too-large", bytesMax(kind) >> 20));
+            return refuse(route, whole, IntegrationRouteFault.of("routes.file-too-large", bytesMax(kind) >> 20));
         }
         return switch (kind.work()) {
             case TABLES_IN -> List.of(tables.take(route, whole, file));
@@ -127,17 +128,17 @@ public class FileIntake {
         try {
             found = connectorCaller.read(
                     route, kind, bytes, (connector, settings) -> List.copyOf(reading.apply(connector, settings)));
-        } catch (RouteException e) {
+        } catch (IntegrationRouteException e) {
             return refuse(route, whole, e.fault());
         }
         return found.size() > DOCUMENTS_MAX
-                ? refuse(route, whole, RouteFault.of("routes.too-many-documents", DOCUMENTS_MAX))
+                ? refuse(route, whole, IntegrationRouteFault.of("routes.too-many-documents", DOCUMENTS_MAX))
                 : found.stream()
                         .map(document -> documents.take(route, document, whole.arrival()))
                         .toList();
     }
 
-    private List<RouteReceipt> refuse(IntegrationRoute route, RouteDocument whole, RouteFault why) {
-        return List.of(routeReceiptService.issue(route, whole, DocumentResult.failed(why)));
+    private List<RouteReceipt> refuse(IntegrationRoute route, RouteDocument whole, IntegrationRouteFault why) {
+        return List.of(routeReceiptService.issue(route, whole, RouteDocumentResult.failed(why)));
     }
 }

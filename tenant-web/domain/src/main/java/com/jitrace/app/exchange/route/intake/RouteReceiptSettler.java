@@ -1,10 +1,10 @@
 package com.jitrace.app.exchange.route.intake;
 
-import com.jitrace.app.exchange.route.DocumentResult;
 import com.jitrace.app.exchange.route.IntegrationRoute;
+import com.jitrace.app.exchange.route.IntegrationRouteRepository;
+import com.jitrace.app.exchange.route.RouteDocumentResult;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.exchange.route.RouteReceiptService;
-import com.jitrace.app.exchange.route.RouteRepository;
 import com.jitrace.app.exchange.route.goods.SubmissionResultReader;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -19,7 +19,7 @@ public class RouteReceiptSettler {
     private final EpcisIntake epcis;
     private final DocumentIntake documents;
     private final TableIntake tables;
-    private final RouteRepository routeRepository;
+    private final IntegrationRouteRepository integrationRouteRepository;
 
     @Inject
     RouteReceiptSettler(
@@ -29,25 +29,25 @@ public class RouteReceiptSettler {
             EpcisIntake epcis,
             DocumentIntake documents,
             TableIntake tables,
-            RouteRepository routeRepository) {
+            IntegrationRouteRepository integrationRouteRepository) {
         this.tables = tables;
         this.unitOfWork = unitOfWork;
         this.routeReceiptService = routeReceiptService;
         this.submissionResultReader = submissionResultReader;
         this.epcis = epcis;
         this.documents = documents;
-        this.routeRepository = routeRepository;
+        this.integrationRouteRepository = integrationRouteRepository;
     }
 
     /** False if it found nothing to do; otherwise there may be more. */
     public boolean settle(IntegrationRoute route) {
         boolean any = documents.retryQueued(route);
         for (RouteReceipt receipt : routeReceiptService.unsettled(route)) {
-            DocumentResult outcome = next(route, receipt);
+            RouteDocumentResult outcome = next(route, receipt);
             if (outcome.state() != receipt.outcome().state()) {
                 any = true;
                 unitOfWork.inTransaction(() -> {
-                    routeRepository.lock(route.id());
+                    integrationRouteRepository.lock(route.id());
                     return routeReceiptService.replace(route, receipt.document(), outcome);
                 });
             }
@@ -56,12 +56,14 @@ public class RouteReceiptSettler {
     }
 
     public boolean hasPending(IntegrationRoute route) {
-        return !routeReceiptService.inState(route, DocumentResult.State.PENDING).isEmpty();
+        return !routeReceiptService
+                .inState(route, RouteDocumentResult.State.PENDING)
+                .isEmpty();
     }
 
-    private DocumentResult next(IntegrationRoute route, RouteReceipt receipt) {
-        DocumentResult outcome = receipt.outcome();
-        if (outcome.state() != DocumentResult.State.QUEUED) {
+    private RouteDocumentResult next(IntegrationRoute route, RouteReceipt receipt) {
+        RouteDocumentResult outcome = receipt.outcome();
+        if (outcome.state() != RouteDocumentResult.State.QUEUED) {
             return look(outcome);
         } else if (!outcome.capture().isEmpty()) {
             return epcis.runAgain(outcome.capture());
@@ -71,20 +73,21 @@ public class RouteReceiptSettler {
                 : outcome;
     }
 
-    private DocumentResult look(DocumentResult pending) {
+    private RouteDocumentResult look(RouteDocumentResult pending) {
         if (!pending.capture().isEmpty()) {
             return epcis.look(pending.capture());
         }
         return submissionResultReader
                 .decided(pending.submissions())
                 .map(refusals -> refusals.isEmpty()
-                        ? new DocumentResult(
-                                DocumentResult.State.RECORDED,
+                        ? new RouteDocumentResult(
+                                RouteDocumentResult.State.RECORDED,
                                 pending.count(),
                                 pending.submissions(),
                                 "",
                                 pending.faults())
-                        : new DocumentResult(DocumentResult.State.FAILED, 0, pending.submissions(), "", refusals))
+                        : new RouteDocumentResult(
+                                RouteDocumentResult.State.FAILED, 0, pending.submissions(), "", refusals))
                 .orElse(pending);
     }
 }

@@ -1,13 +1,13 @@
 package com.jitrace.app.exchange.route.intake;
 
-import com.jitrace.app.exchange.route.DocumentResult;
 import com.jitrace.app.exchange.route.IntegrationRoute;
+import com.jitrace.app.exchange.route.IntegrationRouteFault;
 import com.jitrace.app.exchange.route.RouteDocument;
-import com.jitrace.app.exchange.route.RouteFault;
+import com.jitrace.app.exchange.route.RouteDocumentResult;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.exchange.route.RouteReceiptService;
 import com.jitrace.app.goods.fileimport.MovementImportService;
-import com.jitrace.app.insight.stock.OrganisationWorkloadQueries;
+import com.jitrace.app.insight.stock.OrganisationUsageQueries;
 import com.jitrace.app.organisation.importing.FileImportService;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportResult;
@@ -25,20 +25,20 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class TableIntake {
     private final MovementImportService movementImportService;
-    private final OrganisationWorkloadQueries organisationWorkloadQueries;
+    private final OrganisationUsageQueries organisationUsageQueries;
     private final RouteReceiptService routeReceiptService;
     private final FileImportService fileImportService;
 
     @Inject
     TableIntake(
             MovementImportService movementImportService,
-            OrganisationWorkloadQueries organisationWorkloadQueries,
+            OrganisationUsageQueries organisationUsageQueries,
             RouteReceiptService routeReceiptService,
             FileImportService fileImportService) {
         this.fileImportService = fileImportService;
         this.routeReceiptService = routeReceiptService;
         this.movementImportService = movementImportService;
-        this.organisationWorkloadQueries = organisationWorkloadQueries;
+        this.organisationUsageQueries = organisationUsageQueries;
     }
 
     RouteReceipt take(IntegrationRoute route, RouteDocument document, byte[] file) {
@@ -46,10 +46,7 @@ class TableIntake {
                 .filter(header -> !header.isBlank())
                 .toList();
         ImportResult read = movementImportService.read(
-                route.setting("act"),
-                file,
-                organisationWorkloadQueries.profile().zone(),
-                ignored);
+                route.setting("act"), file, organisationUsageQueries.profile().zone(), ignored);
         String staged =
                 read instanceof ImportResult.Preview preview ? preview.file().id() : "";
         return routeReceiptService.issue(
@@ -58,14 +55,14 @@ class TableIntake {
                 outcome(route, read, List.of()));
     }
 
-    DocumentResult runAgain(IntegrationRoute route, String staged) {
+    RouteDocumentResult runAgain(IntegrationRoute route, String staged) {
         return outcome(route, fileImportService.look(staged, ImportFileCheck.Window.NONE), List.of());
     }
 
-    private DocumentResult outcome(IntegrationRoute route, ImportResult step, List<RouteFault> faults) {
+    private RouteDocumentResult outcome(IntegrationRoute route, ImportResult step, List<IntegrationRouteFault> faults) {
         return switch (step) {
             case ImportResult.Preview dryRun -> {
-                List<RouteFault> found = dryRun.check().faults().stream()
+                List<IntegrationRouteFault> found = dryRun.check().faults().stream()
                         .map(fault -> fault(dryRun.check().file(), fault))
                         .toList();
                 yield outcome(
@@ -76,32 +73,34 @@ class TableIntake {
             }
             case ImportResult.Receipt running
             when !running.isRecorded() ->
-                DocumentResult.failed(RouteFault.worded("movements.running", BilingualText.of("movements.running")));
+                RouteDocumentResult.failed(
+                        IntegrationRouteFault.worded("movements.running", BilingualText.of("movements.running")));
             case ImportResult.Receipt receipt -> {
                 Set<Integer> leftOut = Set.copyOf(receipt.leftOut());
-                yield new DocumentResult(
-                        DocumentResult.State.PENDING,
+                yield new RouteDocumentResult(
+                        RouteDocumentResult.State.PENDING,
                         receipt.file().recorded(),
                         receipt.file().submissions(),
                         "",
-                        RouteFault.withFindings(
+                        IntegrationRouteFault.withFindings(
                                 faults.stream()
                                         .filter(fault -> leftOut.contains(fault.line()))
                                         .toList(),
                                 receipt.findings()));
             }
-            case ImportResult.Unknown gone -> DocumentResult.failed(RouteFault.of("routes.file-forgotten"));
+            case ImportResult.Unknown gone ->
+                RouteDocumentResult.failed(IntegrationRouteFault.of("routes.file-forgotten"));
             case ImportResult.Refused(FieldFault not) ->
                 faults.isEmpty()
-                        ? DocumentResult.failed(RouteFault.worded(
+                        ? RouteDocumentResult.failed(IntegrationRouteFault.worded(
                                 not.code(),
                                 BilingualText.by(language -> not.why().in(Texts.in(language)))))
-                        : DocumentResult.failed(faults);
+                        : RouteDocumentResult.failed(faults);
         };
     }
 
-    private static RouteFault fault(MappedTable file, FieldFault fault) {
-        return new RouteFault(
+    private static IntegrationRouteFault fault(MappedTable file, FieldFault fault) {
+        return new IntegrationRouteFault(
                 fault.line(),
                 file.header(fault.field()),
                 fault.value(),

@@ -1,12 +1,12 @@
 package com.jitrace.app.exchange.route.order;
 
-import com.jitrace.app.exchange.route.DocumentResult;
 import com.jitrace.app.exchange.route.IntegrationRoute;
+import com.jitrace.app.exchange.route.IntegrationRouteException;
+import com.jitrace.app.exchange.route.IntegrationRouteFault;
+import com.jitrace.app.exchange.route.IntegrationRouteRepository;
 import com.jitrace.app.exchange.route.RouteDocument;
-import com.jitrace.app.exchange.route.RouteException;
-import com.jitrace.app.exchange.route.RouteFault;
+import com.jitrace.app.exchange.route.RouteDocumentResult;
 import com.jitrace.app.exchange.route.RouteReceiptService;
-import com.jitrace.app.exchange.route.RouteRepository;
 import com.jitrace.app.exchange.route.RouteRetrySchedule;
 import com.jitrace.app.exchange.route.goods.SubmissionResultReader;
 import com.jitrace.app.exchange.route.transport.RouteHttpClient;
@@ -27,7 +27,7 @@ public class BuyerLinkSender {
     private final SubmissionResultReader submissionResultReader;
     private final RouteHttpClient routeHttpClient;
     private final RouteReceiptService routeReceiptService;
-    private final RouteRepository routeRepository;
+    private final IntegrationRouteRepository integrationRouteRepository;
     private final ShopOrderRepository shopOrderRepository;
 
     @Inject
@@ -36,13 +36,13 @@ public class BuyerLinkSender {
             SubmissionResultReader submissionResultReader,
             RouteHttpClient routeHttpClient,
             RouteReceiptService routeReceiptService,
-            RouteRepository routeRepository,
+            IntegrationRouteRepository integrationRouteRepository,
             ShopOrderRepository shopOrderRepository) {
         this.unitOfWork = unitOfWork;
         this.submissionResultReader = submissionResultReader;
         this.routeHttpClient = routeHttpClient;
         this.routeReceiptService = routeReceiptService;
-        this.routeRepository = routeRepository;
+        this.integrationRouteRepository = integrationRouteRepository;
         this.shopOrderRepository = shopOrderRepository;
     }
 
@@ -52,7 +52,7 @@ public class BuyerLinkSender {
         for (ShopOrderEntity due : unitOfWork.inTransaction(() -> shopOrderRepository.dueForLinks(
                 route.id(), Instant.ofEpochMilli(unitOfWork.now()), ORDERS_PER_RUN_MAX))) {
             ShopOrder order = due.snapshot();
-            Optional<List<RouteFault>> refusals = submissionResultReader.decided(order.submissions());
+            Optional<List<IntegrationRouteFault>> refusals = submissionResultReader.decided(order.submissions());
             if (refusals.isEmpty()) {
                 waits = true;
             } else if (refusals.get().isEmpty()) {
@@ -77,20 +77,21 @@ public class BuyerLinkSender {
                     (shop, settings) -> shop.sendLinks(order.shopId(), order.links(), settings)
                             .map(answer -> true));
             store(route, order, ShopOrder.State.LINKED, List.of());
-        } catch (RouteException e) {
+        } catch (IntegrationRouteException e) {
             store(route, order, ShopOrder.State.SOLD, List.of(e.fault()));
         }
     }
 
     /** A receipt shows a fault that lasts, and its end, because that is where the administrators are sent. */
-    private void store(IntegrationRoute route, ShopOrder order, ShopOrder.State state, List<RouteFault> faults) {
+    private void store(
+            IntegrationRoute route, ShopOrder order, ShopOrder.State state, List<IntegrationRouteFault> faults) {
         boolean failed = state == ShopOrder.State.OPEN
                 || (state == ShopOrder.State.SOLD && order.failures() + 1 == RouteRetrySchedule.FAILURES_REPORTED_AT);
         String id = route.receiptId("sale/" + order.id());
         boolean mended =
                 state == ShopOrder.State.LINKED && routeReceiptService.find(id).isPresent();
         unitOfWork.inTransaction(() -> {
-            routeRepository.lock(route.id());
+            integrationRouteRepository.lock(route.id());
 
             shopOrderRepository.lock(order.id()).ifPresent(stored -> {
                 switch (state) {
@@ -107,8 +108,8 @@ public class BuyerLinkSender {
                 routeReceiptService.replace(
                         route,
                         new RouteDocument(id, order.number(), id, ""),
-                        DocumentResult.of(
-                                failed ? DocumentResult.State.FAILED : DocumentResult.State.SENT,
+                        RouteDocumentResult.of(
+                                failed ? RouteDocumentResult.State.FAILED : RouteDocumentResult.State.SENT,
                                 order.links().size(),
                                 faults));
             }

@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.route.order;
 
-import com.jitrace.app.exchange.route.RouteFault;
+import com.jitrace.app.exchange.route.IntegrationRouteFault;
 import java.util.List;
 
 /**
@@ -21,7 +21,7 @@ public record ShopOrder(
         State state,
         List<String> links,
         List<Long> submissions,
-        List<RouteFault> faults,
+        List<IntegrationRouteFault> faults,
         int failures,
         long createdAt) {
     static final int ITEMS_MAX = 500;

@@ -1,8 +1,8 @@
 package com.jitrace.app.exchange.route.order;
 
+import com.jitrace.app.exchange.route.IntegrationRouteFault;
+import com.jitrace.app.exchange.route.IntegrationRouteJson;
 import com.jitrace.app.exchange.route.RouteDocument;
-import com.jitrace.app.exchange.route.RouteFault;
-import com.jitrace.app.exchange.route.RouteJson;
 import com.jitrace.app.organisation.persistence.EmptyAsNullConverter;
 import com.jitrace.app.organisation.persistence.EpochMillisConverter;
 import com.jitrace.spi.connector.TradeDocument;
@@ -75,7 +75,7 @@ public class ShopOrderEntity {
         if (state == ShopOrder.State.OPEN) {
             String province = order.destination().province();
             region = province.isEmpty() ? null : province;
-            products = RouteJson.write(ordered);
+            products = IntegrationRouteJson.write(ordered);
             if (order.cancelled() || ordered.isEmpty()) {
                 state = ShopOrder.State.CANCELLED;
             }
@@ -88,13 +88,13 @@ public class ShopOrderEntity {
 
     void pack(String soldIn, List<String> buyerLinks, List<Long> sale) {
         region = soldIn;
-        links = RouteJson.write(buyerLinks);
-        submissions = RouteJson.write(sale);
+        links = IntegrationRouteJson.write(buyerLinks);
+        submissions = IntegrationRouteJson.write(sale);
         moveTo(ShopOrder.State.PENDING, List.of());
     }
 
     /** The chain has refused its sale. */
-    void reopen(List<RouteFault> refusals) {
+    void reopen(List<IntegrationRouteFault> refusals) {
         moveTo(ShopOrder.State.OPEN, refusals);
     }
 
@@ -102,15 +102,15 @@ public class ShopOrderEntity {
         moveTo(ShopOrder.State.LINKED, List.of());
     }
 
-    void postponeLinks(List<RouteFault> reasons, Instant until) {
+    void postponeLinks(List<IntegrationRouteFault> reasons, Instant until) {
         moveTo(ShopOrder.State.SOLD, reasons);
         failures++;
         dueAt = until;
     }
 
-    private void moveTo(ShopOrder.State next, List<RouteFault> reasons) {
+    private void moveTo(ShopOrder.State next, List<IntegrationRouteFault> reasons) {
         state = next;
-        faults = RouteJson.write(reasons);
+        faults = IntegrationRouteJson.write(reasons);
     }
 
     ShopOrder snapshot() {
@@ -120,11 +120,11 @@ public class ShopOrderEntity {
                 shopId,
                 number,
                 Objects.requireNonNullElse(region, ""),
-                RouteJson.list(products, ShopOrder.OrderedProduct[].class),
+                IntegrationRouteJson.list(products, ShopOrder.OrderedProduct[].class),
                 state,
-                RouteJson.list(links, String[].class),
-                RouteJson.list(submissions, Long[].class),
-                RouteJson.list(faults, RouteFault[].class),
+                IntegrationRouteJson.list(links, String[].class),
+                IntegrationRouteJson.list(submissions, Long[].class),
+                IntegrationRouteJson.list(faults, IntegrationRouteFault[].class),
                 failures,
                 createdAt.toEpochMilli());
     }

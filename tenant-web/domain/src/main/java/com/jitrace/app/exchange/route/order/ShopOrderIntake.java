@@ -1,12 +1,12 @@
 package com.jitrace.app.exchange.route.order;
 
-import com.jitrace.app.exchange.route.DocumentResult;
 import com.jitrace.app.exchange.route.IntegrationRoute;
+import com.jitrace.app.exchange.route.IntegrationRouteFault;
+import com.jitrace.app.exchange.route.IntegrationRouteRepository;
 import com.jitrace.app.exchange.route.RouteDocument;
-import com.jitrace.app.exchange.route.RouteFault;
+import com.jitrace.app.exchange.route.RouteDocumentResult;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.exchange.route.RouteReceiptService;
-import com.jitrace.app.exchange.route.RouteRepository;
 import com.jitrace.app.exchange.route.SkuProductContent;
 import com.jitrace.app.exchange.route.goods.ProductLookup;
 import com.jitrace.app.geo.Cities;
@@ -32,7 +32,7 @@ public class ShopOrderIntake {
     private final UnitOfWork unitOfWork;
     private final ProductLookup productLookup;
     private final RouteReceiptService routeReceiptService;
-    private final RouteRepository routeRepository;
+    private final IntegrationRouteRepository integrationRouteRepository;
     private final ShopOrderRepository shopOrderRepository;
 
     @Inject
@@ -40,12 +40,12 @@ public class ShopOrderIntake {
             UnitOfWork unitOfWork,
             ProductLookup productLookup,
             RouteReceiptService routeReceiptService,
-            RouteRepository routeRepository,
+            IntegrationRouteRepository integrationRouteRepository,
             ShopOrderRepository shopOrderRepository) {
         this.unitOfWork = unitOfWork;
         this.productLookup = productLookup;
         this.routeReceiptService = routeReceiptService;
-        this.routeRepository = routeRepository;
+        this.integrationRouteRepository = integrationRouteRepository;
         this.shopOrderRepository = shopOrderRepository;
     }
 
@@ -80,27 +80,27 @@ public class ShopOrderIntake {
     /** @param order {@linkplain #withRegionOnly with its region only} */
     public RouteReceipt take(IntegrationRoute route, RouteDocument document, TradeDocument.Order order) {
         Map<String, ShopOrder.OrderedProduct> byGtin = new TreeMap<>();
-        List<RouteFault> leftOut = new ArrayList<>();
+        List<IntegrationRouteFault> leftOut = new ArrayList<>();
         for (TradeDocument.OrderLine line : order.lines()) {
             if (line.quantity() > 0) {
                 products(route, line)
                         .forEach(found -> found.ifPresentOrElse(
                                 one -> byGtin.merge(one.gtin(), one, ShopOrderIntake::sum),
-                                () -> leftOut.add(
-                                        RouteFault.of("routes.no-product").about(line.sku()))));
+                                () -> leftOut.add(IntegrationRouteFault.of("routes.no-product")
+                                        .about(line.sku()))));
             }
         }
         List<ShopOrder.OrderedProduct> products = List.copyOf(byGtin.values());
         return unitOfWork.inTransaction(() -> {
-            routeRepository.lock(route.id());
+            integrationRouteRepository.lock(route.id());
             Optional<RouteReceipt> newer = newer(document, order);
             if (newer.isPresent()) {
                 return newer.get();
             }
 
             Optional<ShopOrderEntity> known = shopOrderRepository.find(document.id());
-            DocumentResult outcome = judge(known.map(ShopOrderEntity::snapshot), order, products, leftOut);
-            if (outcome.state() == DocumentResult.State.ACCEPTED) {
+            RouteDocumentResult outcome = judge(known.map(ShopOrderEntity::snapshot), order, products, leftOut);
+            if (outcome.state() == RouteDocumentResult.State.ACCEPTED) {
                 known.ifPresentOrElse(
                         one -> one.followShop(order, products),
                         () -> shopOrderRepository.add(new ShopOrderEntity(
@@ -114,7 +114,7 @@ public class ShopOrderIntake {
     public RouteReceipt queue(
             OrganisationId organisation, IntegrationRoute route, RouteDocument document, TradeDocument.Order order) {
         return unitOfWork.inDatabaseOf(organisation, () -> {
-            routeRepository.lock(route.id());
+            integrationRouteRepository.lock(route.id());
             return newer(document, order).orElseGet(() -> routeReceiptService.queue(route, document));
         });
     }
@@ -129,30 +129,31 @@ public class ShopOrderIntake {
                                 .isAfter(order.changedAt()));
     }
 
-    private static DocumentResult judge(
+    private static RouteDocumentResult judge(
             Optional<ShopOrder> known,
             TradeDocument.Order order,
             List<ShopOrder.OrderedProduct> products,
-            List<RouteFault> leftOut) {
+            List<IntegrationRouteFault> leftOut) {
         // an order that is on the list stays there, because shops call it fulfilled once its shipping label is bought
         if (known.isEmpty() && order.closed()) {
-            return DocumentResult.of(DocumentResult.State.SKIPPED, 0, List.of(RouteFault.of("routes.order-closed")));
+            return RouteDocumentResult.of(
+                    RouteDocumentResult.State.SKIPPED, 0, List.of(IntegrationRouteFault.of("routes.order-closed")));
         }
         long items =
                 products.stream().mapToLong(ShopOrder.OrderedProduct::quantity).sum();
         if (items > ShopOrder.ITEMS_MAX) {
-            return DocumentResult.failed(RouteFault.of("routes.too-many-goods", ShopOrder.ITEMS_MAX));
+            return RouteDocumentResult.failed(IntegrationRouteFault.of("routes.too-many-goods", ShopOrder.ITEMS_MAX));
         }
         Optional<ShopOrder> sold =
                 known.filter(one -> one.state() != ShopOrder.State.OPEN && one.state() != ShopOrder.State.CANCELLED);
         if (sold.isPresent()
                 && (order.cancelled() || !quantities(sold.get().products()).equals(quantities(products)))) {
-            return DocumentResult.failed(RouteFault.of("routes.order-changed"));
+            return RouteDocumentResult.failed(IntegrationRouteFault.of("routes.order-changed"));
         }
         // a cancellation is kept even without products, because the order's first message may come after it
         boolean skipped = known.isEmpty() && products.isEmpty() && !order.cancelled();
-        return DocumentResult.of(
-                skipped ? DocumentResult.State.SKIPPED : DocumentResult.State.ACCEPTED, (int) items, leftOut);
+        return RouteDocumentResult.of(
+                skipped ? RouteDocumentResult.State.SKIPPED : RouteDocumentResult.State.ACCEPTED, (int) items, leftOut);
     }
 
     private static Map<String, Integer> quantities(List<ShopOrder.OrderedProduct> products) {

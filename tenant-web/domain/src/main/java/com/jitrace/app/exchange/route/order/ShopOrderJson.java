@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.route.order;
 
-import com.jitrace.app.exchange.route.RouteJson;
+import com.jitrace.app.exchange.route.IntegrationRouteJson;
 import com.jitrace.spi.connector.TradeDocument;
 import java.time.Instant;
 import java.util.List;
@@ -22,7 +22,7 @@ public record ShopOrderJson(
         @Nullable Long changedAt) {
 
     public static String write(TradeDocument.Order order) {
-        return RouteJson.write(new ShopOrderJson(
+        return IntegrationRouteJson.write(new ShopOrderJson(
                 order.id(),
                 order.number(),
                 order.destination(),
@@ -33,7 +33,7 @@ public record ShopOrderJson(
     }
 
     public static TradeDocument.Order read(String json) {
-        ShopOrderJson stored = RouteJson.read(json, ShopOrderJson.class);
+        ShopOrderJson stored = IntegrationRouteJson.read(json, ShopOrderJson.class);
         return new TradeDocument.Order(
                 stored.id,
                 stored.number,

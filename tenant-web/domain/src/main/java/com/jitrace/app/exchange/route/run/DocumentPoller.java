@@ -1,8 +1,8 @@
 package com.jitrace.app.exchange.route.run;
 
 import com.jitrace.app.exchange.route.IntegrationRoute;
-import com.jitrace.app.exchange.route.RouteJson;
-import com.jitrace.app.exchange.route.RouteRepository;
+import com.jitrace.app.exchange.route.IntegrationRouteJson;
+import com.jitrace.app.exchange.route.IntegrationRouteRepository;
 import com.jitrace.app.exchange.route.intake.DocumentIntake;
 import com.jitrace.app.exchange.route.transport.RouteHttpClient;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -16,18 +16,18 @@ class DocumentPoller {
     private final UnitOfWork unitOfWork;
     private final RouteHttpClient routeHttpClient;
     private final DocumentIntake documents;
-    private final RouteRepository routeRepository;
+    private final IntegrationRouteRepository integrationRouteRepository;
 
     @Inject
     DocumentPoller(
             UnitOfWork unitOfWork,
             RouteHttpClient routeHttpClient,
             DocumentIntake documents,
-            RouteRepository routeRepository) {
+            IntegrationRouteRepository integrationRouteRepository) {
         this.unitOfWork = unitOfWork;
         this.routeHttpClient = routeHttpClient;
         this.documents = documents;
-        this.routeRepository = routeRepository;
+        this.integrationRouteRepository = integrationRouteRepository;
     }
 
     /** Returns whether there are more pages. */
@@ -38,7 +38,7 @@ class DocumentPoller {
         page.documents().forEach(document -> documents.take(route, document, ""));
         RoutePollCursor next = progress.after(page, askedAt);
         return unitOfWork.inTransaction(() -> {
-            routeRepository.keepProgress(route, RouteJson.write(next));
+            integrationRouteRepository.keepProgress(route, IntegrationRouteJson.write(next));
             return next.offset() > 0;
         });
     }

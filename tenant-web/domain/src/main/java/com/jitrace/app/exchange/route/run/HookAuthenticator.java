@@ -2,7 +2,7 @@ package com.jitrace.app.exchange.route.run;
 
 import com.jitrace.app.exchange.route.ConnectorCaller;
 import com.jitrace.app.exchange.route.IntegrationRoute;
-import com.jitrace.app.exchange.route.RouteRepository;
+import com.jitrace.app.exchange.route.IntegrationRouteRepository;
 import com.jitrace.app.exchange.route.RouteSecretStore;
 import com.jitrace.app.exchange.route.RouteTransportKind;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -27,7 +27,7 @@ class HookAuthenticator {
     private final Databases databases;
     private final RouteSecretStore routeSecretStore;
     private final ConnectorCaller connectorCaller;
-    private final RouteRepository routeRepository;
+    private final IntegrationRouteRepository integrationRouteRepository;
 
     @Inject
     HookAuthenticator(
@@ -35,12 +35,12 @@ class HookAuthenticator {
             Databases databases,
             RouteSecretStore routeSecretStore,
             ConnectorCaller connectorCaller,
-            RouteRepository routeRepository) {
+            IntegrationRouteRepository integrationRouteRepository) {
         this.organisationDirectory = organisationDirectory;
         this.databases = databases;
         this.routeSecretStore = routeSecretStore;
         this.connectorCaller = connectorCaller;
-        this.routeRepository = routeRepository;
+        this.integrationRouteRepository = integrationRouteRepository;
     }
 
     /** With its secrets. */
@@ -49,7 +49,7 @@ class HookAuthenticator {
         return organisationDirectory
                 .find(organisation)
                 .filter(found -> !organisationDirectory.hasEnded(organisation))
-                .flatMap(found -> databases.readOnly(organisation, () -> routeRepository.find(routeId)))
+                .flatMap(found -> databases.readOnly(organisation, () -> integrationRouteRepository.find(routeId)))
                 .filter(route -> route.place() == RouteTransportKind.HOOK)
                 .map(route -> routeSecretStore.open(organisation, route))
                 .filter(route -> isProven(route, headers, body));

@@ -1,9 +1,9 @@
 package com.jitrace.app.exchange.route.run;
 
 import com.jitrace.app.exchange.route.IntegrationRoute;
-import com.jitrace.app.exchange.route.RouteJson;
-import com.jitrace.app.exchange.route.RouteKind;
-import com.jitrace.app.exchange.route.RouteRepository;
+import com.jitrace.app.exchange.route.IntegrationRouteJson;
+import com.jitrace.app.exchange.route.IntegrationRouteKind;
+import com.jitrace.app.exchange.route.IntegrationRouteRepository;
 import com.jitrace.app.exchange.route.RouteRetrySchedule;
 import com.jitrace.app.exchange.route.RouteTransportKind;
 import com.jitrace.app.exchange.route.intake.FileIntake;
@@ -64,22 +64,22 @@ class IncomingFileCollector {
     private final UnitOfWork unitOfWork;
     private final RouteFolderOpener routeFolderOpener;
     private final FileIntake intake;
-    private final RouteRepository routeRepository;
+    private final IntegrationRouteRepository integrationRouteRepository;
 
     @Inject
     IncomingFileCollector(
             UnitOfWork unitOfWork,
             RouteFolderOpener routeFolderOpener,
             FileIntake intake,
-            RouteRepository routeRepository) {
+            IntegrationRouteRepository integrationRouteRepository) {
         this.unitOfWork = unitOfWork;
         this.routeFolderOpener = routeFolderOpener;
         this.intake = intake;
-        this.routeRepository = routeRepository;
+        this.integrationRouteRepository = integrationRouteRepository;
     }
 
     /** Returns whether files are left for a later run. */
-    boolean collect(IntegrationRoute route, RouteKind kind) {
+    boolean collect(IntegrationRoute route, IntegrationRouteKind kind) {
         return routeFolderOpener.open(route, files -> {
             int open = 0;
             for (ListedFile file :
@@ -129,7 +129,7 @@ class IncomingFileCollector {
         }
         if (!firstSeen.keySet().equals(before.keySet())) {
             unitOfWork.inTransaction(() -> {
-                routeRepository.keepProgress(route, RouteJson.write(firstSeen));
+                integrationRouteRepository.keepProgress(route, IntegrationRouteJson.write(firstSeen));
                 return true;
             });
         }
@@ -146,7 +146,8 @@ class IncomingFileCollector {
                 + unitOfWork.newId().substring(0, 8) + "-" + end;
     }
 
-    private boolean answerInTurn(IntegrationRoute route, RouteKind kind, RouteFiles files, String stamped, long bytes)
+    private boolean answerInTurn(
+            IntegrationRoute route, IntegrationRouteKind kind, RouteFiles files, String stamped, long bytes)
             throws IOException {
         try (MemoryWorkSlots.Slot turn = bytes > SMALL_FILE_BYTES_MAX ? LARGE_FILES.take() : () -> {}) {
             return answer(route, kind, files, stamped);
@@ -154,7 +155,7 @@ class IncomingFileCollector {
     }
 
     /** False while the file stays in {@code work}. */
-    private boolean answer(IntegrationRoute route, RouteKind kind, RouteFiles files, String stamped)
+    private boolean answer(IntegrationRoute route, IntegrationRouteKind kind, RouteFiles files, String stamped)
             throws IOException {
         String name = STAMP.matcher(stamped).replaceFirst("");
         byte[] content = files.read(Tray.WORK, stamped, FileIntake.bytesMax(kind) + 1);

@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.route.run;
 
-import com.jitrace.app.exchange.route.DocumentResult;
-import com.jitrace.app.exchange.route.RouteFault;
+import com.jitrace.app.exchange.route.IntegrationRouteFault;
+import com.jitrace.app.exchange.route.RouteDocumentResult;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.table.CsvLine;
@@ -16,7 +16,7 @@ record IncomingFileReceipt(String name, String sha256, List<RouteReceipt> docume
     }
 
     boolean hasFailed() {
-        return documents.stream().anyMatch(receipt -> receipt.outcome().state() == DocumentResult.State.FAILED);
+        return documents.stream().anyMatch(receipt -> receipt.outcome().state() == RouteDocumentResult.State.FAILED);
     }
 
     boolean hasFaults() {
@@ -45,7 +45,7 @@ record IncomingFileReceipt(String name, String sha256, List<RouteReceipt> docume
         StringBuilder csv = new StringBuilder(
                 CsvLine.of(List.of("document", "line", "column", "value", "code", "problem", "suggestion")));
         for (RouteReceipt receipt : documents) {
-            for (RouteFault fault : receipt.outcome().faults()) {
+            for (IntegrationRouteFault fault : receipt.outcome().faults()) {
                 csv.append(CsvLine.of(List.of(
                         receipt.document().name(),
                         fault.line() == 0 ? "" : String.valueOf(fault.line()),

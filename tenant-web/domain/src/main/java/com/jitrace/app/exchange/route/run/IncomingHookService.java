@@ -2,9 +2,9 @@ package com.jitrace.app.exchange.route.run;
 
 import com.jitrace.app.exchange.route.DueRouteTask;
 import com.jitrace.app.exchange.route.IntegrationRoute;
-import com.jitrace.app.exchange.route.RouteException;
-import com.jitrace.app.exchange.route.RouteFault;
-import com.jitrace.app.exchange.route.RouteKind;
+import com.jitrace.app.exchange.route.IntegrationRouteException;
+import com.jitrace.app.exchange.route.IntegrationRouteFault;
+import com.jitrace.app.exchange.route.IntegrationRouteKind;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.exchange.route.intake.FileIntake;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -26,7 +26,7 @@ public class IncomingHookService {
     public record UnknownCaller() implements Outcome {}
 
     /** The sender should try again later. */
-    public record NotNow(RouteFault why) implements Outcome {}
+    public record NotNow(IntegrationRouteFault why) implements Outcome {}
 
     private final UnitOfWork unitOfWork;
     private final HookAuthenticator hookAuthenticator;
@@ -55,7 +55,7 @@ public class IncomingHookService {
                     .route(organisation, routeId, headers, body)
                     .map(route -> takeOrQueue(organisation, route, headers, body))
                     .orElseGet(UnknownCaller::new);
-        } catch (RouteException e) {
+        } catch (IntegrationRouteException e) {
             return new NotNow(e.fault());
         }
     }
@@ -75,14 +75,14 @@ public class IncomingHookService {
             OrganisationId organisation, IntegrationRoute route, Map<String, String> headers, byte[] body) {
         try {
             return route.state().paused()
-                    ? new NotNow(RouteFault.of("routes.paused"))
+                    ? new NotNow(IntegrationRouteFault.of("routes.paused"))
                     : routeKeyContext.run(organisation, route, kind -> take(route, kind, headers, body));
-        } catch (RouteException e) {
+        } catch (IntegrationRouteException e) {
             return new NotNow(e.fault());
         }
     }
 
-    private Taken take(IntegrationRoute route, RouteKind kind, Map<String, String> headers, byte[] body) {
+    private Taken take(IntegrationRoute route, IntegrationRouteKind kind, Map<String, String> headers, byte[] body) {
         String name = "POST " + Instant.ofEpochMilli(unitOfWork.now());
         List<RouteReceipt> receipts = hookAuthenticator.signsItself(route)
                 ? intake.takeSigned(route, name, headers, body)

@@ -1,9 +1,9 @@
 package com.jitrace.app.exchange.route.run;
 
 import com.jitrace.app.exchange.route.IntegrationRoute;
+import com.jitrace.app.exchange.route.IntegrationRouteException;
+import com.jitrace.app.exchange.route.IntegrationRouteKind;
 import com.jitrace.app.exchange.route.RouteApiKeyService;
-import com.jitrace.app.exchange.route.RouteException;
-import com.jitrace.app.exchange.route.RouteKind;
 import com.jitrace.app.exchange.route.RouteKindRegistry;
 import com.jitrace.app.exchange.route.RouteSecretStore;
 import com.jitrace.app.limit.NoFreeSlotException;
@@ -40,18 +40,18 @@ class RouteKeyContext {
         return routeSecretStore.open(organisation, route);
     }
 
-    <T> T run(OrganisationId organisation, IntegrationRoute route, Function<RouteKind, T> work) {
+    <T> T run(OrganisationId organisation, IntegrationRoute route, Function<IntegrationRouteKind, T> work) {
         RequestContextController request = controllers.get();
         boolean opened = request.activate();
         try {
             routeApiKeyService.actFor(organisation, route);
             return work.apply(routeKindRegistry.of(route));
         } catch (AccessDeniedException e) {
-            throw new RouteException("routes.not-allowed");
+            throw new IntegrationRouteException("routes.not-allowed");
         } catch (ChainUnavailableException e) {
-            throw new RouteException("routes.standstill");
+            throw new IntegrationRouteException("routes.standstill");
         } catch (NoFreeSlotException e) {
-            throw new RouteException("routes.busy");
+            throw new IntegrationRouteException("routes.busy");
         } finally {
             if (opened) {
                 request.deactivate();

@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.route.run;
 
 import com.jitrace.app.exchange.route.IntegrationRoute;
-import com.jitrace.app.exchange.route.RouteJson;
+import com.jitrace.app.exchange.route.IntegrationRouteJson;
 import com.jitrace.spi.connector.Conversation;
 import com.jitrace.spi.connector.PollConnector;
 import java.time.Duration;
@@ -35,7 +35,7 @@ public record RoutePollCursor(
         String day = route.setting("since");
         return Optional.of(route.state().progress())
                 .filter(json -> !json.isEmpty())
-                .map(json -> RouteJson.read(json, RoutePollCursor.class))
+                .map(json -> IntegrationRouteJson.read(json, RoutePollCursor.class))
                 .filter(stored -> stored.firstDay.equals(day))
                 .orElseGet(() -> new RoutePollCursor(
                         day,

@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.route.transport;
 
 import com.jitrace.app.exchange.route.IntegrationRoute;
-import com.jitrace.app.exchange.route.RouteException;
+import com.jitrace.app.exchange.route.IntegrationRouteException;
 import com.jitrace.app.exchange.route.RouteFolders;
 import com.jitrace.app.exchange.route.RouteTransportKind;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -49,9 +49,9 @@ public class RouteFolderOpener {
                 return work.run(files);
             }
         } catch (OutboundException e) {
-            throw new RouteException(e.reason().textKey());
+            throw new IntegrationRouteException(e.reason().textKey());
         } catch (IOException | UncheckedIOException e) {
-            throw new RouteException(
+            throw new IntegrationRouteException(
                     "routes.files-failed",
                     e.getClass().getSimpleName() + ": "
                             + String.valueOf(e.getMessage())

@@ -2,7 +2,7 @@ package com.jitrace.app.exchange.route.transport;
 
 import com.jitrace.app.exchange.route.ConnectorCaller;
 import com.jitrace.app.exchange.route.IntegrationRoute;
-import com.jitrace.app.exchange.route.RouteException;
+import com.jitrace.app.exchange.route.IntegrationRouteException;
 import com.jitrace.app.outbound.OutboundException;
 import com.jitrace.app.outbound.OutboundGuard;
 import com.jitrace.app.outbound.OutboundRequest;
@@ -49,7 +49,7 @@ public class RouteHttpClient {
         if (state instanceof Conversation.Done<T> done) {
             return done.result();
         }
-        throw new RouteException("routes.connector-broken");
+        throw new IntegrationRouteException("routes.connector-broken");
     }
 
     private String send(IntegrationRoute route, Conversation.Call<?> call) {
@@ -64,10 +64,10 @@ public class RouteHttpClient {
                             call.json().getBytes(StandardCharsets.UTF_8))
                     .limited(TIMEOUT, ANSWER_BYTES_MAX));
             if (answer.status() == 401 || answer.status() == 403) {
-                throw new RouteException("routes.sign-in-refused");
+                throw new IntegrationRouteException("routes.sign-in-refused");
             }
             if (!answer.isSuccess()) {
-                throw new RouteException(
+                throw new IntegrationRouteException(
                         "routes.status",
                         answer.status(),
                         new String(
@@ -78,7 +78,7 @@ public class RouteHttpClient {
             }
             return answer.text();
         } catch (OutboundException e) {
-            throw new RouteException(e.reason().textKey());
+            throw new IntegrationRouteException(e.reason().textKey());
         }
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.route.transport;
 
 import com.jitrace.app.exchange.route.IntegrationRoute;
-import com.jitrace.app.exchange.route.RouteException;
+import com.jitrace.app.exchange.route.IntegrationRouteException;
 import com.jitrace.app.exchange.route.SftpAddress;
 import com.jitrace.app.outbound.OutboundGuard;
 import java.io.ByteArrayInputStream;
@@ -84,7 +84,7 @@ final class SftpConnection implements AutoCloseable {
                 return session;
             }
         } while (shownKeys.size() > shownBefore);
-        throw new RouteException(
+        throw new IntegrationRouteException(
                 "routes.host-key",
                 shownKeys.entrySet().stream()
                         .map(key -> key.getValue() + " (" + key.getKey() + ")")
@@ -130,7 +130,7 @@ final class SftpConnection implements AutoCloseable {
                 throw e;
             }
             if (shownKeys.containsValue(route.setting("sftp-host-key"))) {
-                throw new RouteException("routes.sign-in-refused");
+                throw new IntegrationRouteException("routes.sign-in-refused");
             }
             return false;
         }
@@ -141,9 +141,9 @@ final class SftpConnection implements AutoCloseable {
                 new ByteArrayInputStream(route.setting("sftp-private-key").getBytes(StandardCharsets.UTF_8))) {
             return Optional.ofNullable(SecurityUtils.loadKeyPairIdentities(
                             session, NamedResource.ofName(route.id()), text, FilePasswordProvider.EMPTY))
-                    .orElseThrow(() -> new RouteException("routes.private-key"));
+                    .orElseThrow(() -> new IntegrationRouteException("routes.private-key"));
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            throw new RouteException("routes.private-key");
+            throw new IntegrationRouteException("routes.private-key");
         }
     }
 

@@ -15,12 +15,12 @@ import java.util.List;
 @ApplicationScoped
 class OwnerRule implements MovementRule {
     private final Databases databases;
-    private final OwnedPieceQueries ownedPieceQueries;
+    private final OwnedItemQueries ownedItemQueries;
 
     @Inject
-    OwnerRule(Databases databases, OwnedPieceQueries ownedPieceQueries) {
+    OwnerRule(Databases databases, OwnedItemQueries ownedItemQueries) {
         this.databases = databases;
-        this.ownedPieceQueries = ownedPieceQueries;
+        this.ownedItemQueries = ownedItemQueries;
     }
 
     @Override
@@ -30,6 +30,6 @@ class OwnerRule implements MovementRule {
 
     @Override
     public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
-        return BlockedGoods.refusals(databases.inTransaction(self, () -> ownedPieceQueries.among(movement.shares())));
+        return BlockedGoods.refusals(databases.inTransaction(self, () -> ownedItemQueries.among(movement.shares())));
     }
 }

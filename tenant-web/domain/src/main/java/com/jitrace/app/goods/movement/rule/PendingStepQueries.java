@@ -1,10 +1,10 @@
 package com.jitrace.app.goods.movement.rule;
 
 import com.jitrace.app.extension.OwnRules;
-import com.jitrace.app.goods.expected.ExpectedGoodsReader;
 import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.expected.ItemValueMap;
 import com.jitrace.app.goods.expected.PendingGoodsState;
+import com.jitrace.app.goods.expected.PendingGoodsStateReader;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 class PendingStepQueries {
     private final Databases databases;
     private final Outbox outbox;
-    private final ExpectedGoodsReader expected;
+    private final PendingGoodsStateReader pendingGoodsStateReader;
     private final ProjectionWaiter projectionWaiter;
     private final CommitmentOpeningRepository commitmentOpeningRepository;
 
@@ -51,12 +51,12 @@ class PendingStepQueries {
     PendingStepQueries(
             Databases databases,
             Outbox outbox,
-            ExpectedGoodsReader expected,
+            PendingGoodsStateReader pendingGoodsStateReader,
             ProjectionWaiter projectionWaiter,
             CommitmentOpeningRepository commitmentOpeningRepository) {
         this.databases = databases;
         this.outbox = outbox;
-        this.expected = expected;
+        this.pendingGoodsStateReader = pendingGoodsStateReader;
         this.projectionWaiter = projectionWaiter;
         this.commitmentOpeningRepository = commitmentOpeningRepository;
     }
@@ -152,7 +152,8 @@ class PendingStepQueries {
                 items.addAll(unpack.contents().items());
             }
         }
-        PendingGoodsState now = expected.read(new ExpectedGoodsReader.Wanted(List.of(), units, false));
+        PendingGoodsState now =
+                pendingGoodsStateReader.read(new PendingGoodsStateReader.Wanted(List.of(), units, false));
         units.forEach(unit -> items.addAll(now.contents(unit)));
         return ItemListJoiner.joined(items.stream());
     }

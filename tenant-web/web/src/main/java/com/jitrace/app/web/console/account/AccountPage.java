@@ -3,8 +3,8 @@ package com.jitrace.app.web.console.account;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.ApiKeyService;
+import com.jitrace.app.organisation.account.ApiKeySettings;
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.account.KeyRequest;
 import com.jitrace.app.organisation.account.OwnPasswordService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -105,10 +105,11 @@ public class AccountPage {
                 || label.length() > 100
                 || chosen.isEmpty()
                 || days < 1
-                || days > KeyRequest.VALID_MAX.toDays()) {
-            return consolePageContext.refuse(consolePageContext.say("keys.incomplete", KeyRequest.VALID_MAX.toDays()));
+                || days > ApiKeySettings.VALID_MAX.toDays()) {
+            return consolePageContext.refuse(
+                    consolePageContext.say("keys.incomplete", ApiKeySettings.VALID_MAX.toDays()));
         }
-        Optional<String> key = apiKeyService.create(new KeyRequest(label, chosen, Duration.ofDays(days)));
+        Optional<String> key = apiKeyService.create(new ApiKeySettings(label, chosen, Duration.ofDays(days)));
         secret = key.orElse("");
         return key.isPresent() ? null : consolePageContext.refuse(consolePageContext.say("keys.too-many"));
     }

@@ -30,7 +30,7 @@ public class LostLotsList implements TodoSource {
     public record Row(String id, String product, String items, boolean recalled) {}
 
     private final LostLotService lostLotService;
-    private final RestorePage page;
+    private final RestoreReviewPage restoreReviewPage;
     private final GoodsNameQueries goodsNameQueries;
     private final CurrentUser user;
     private final ConsolePageContext consolePageContext;
@@ -40,12 +40,12 @@ public class LostLotsList implements TodoSource {
     @Inject
     LostLotsList(
             LostLotService lostLotService,
-            RestorePage page,
+            RestoreReviewPage restoreReviewPage,
             GoodsNameQueries goodsNameQueries,
             CurrentUser user,
             ConsolePageContext consolePageContext) {
         this.lostLotService = lostLotService;
-        this.page = page;
+        this.restoreReviewPage = restoreReviewPage;
         this.goodsNameQueries = goodsNameQueries;
         this.user = user;
         this.consolePageContext = consolePageContext;
@@ -53,7 +53,7 @@ public class LostLotsList implements TodoSource {
 
     @Override
     public List<Todo> forPerson(SignedInUser who) {
-        return concerns(who) && !page.isOpen() && lostLotService.anyToName()
+        return concerns(who) && !restoreReviewPage.isOpen() && lostLotService.anyToName()
                 ? List.of(new Todo(consolePageContext.say("restore.task.lots"), "/console/restore.xhtml"))
                 : List.of();
     }
@@ -81,7 +81,7 @@ public class LostLotsList implements TodoSource {
     }
 
     private boolean concerns(SignedInUser who) {
-        return who.has(Role.BRAND_ADMIN) && !page.restores().isEmpty();
+        return who.has(Role.BRAND_ADMIN) && !restoreReviewPage.restores().isEmpty();
     }
 
     private List<Row> withProducts(List<UnnamedLotQueries.Range> ranges) {

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.cases;
 
 import com.jitrace.app.channel.casework.CaseStepResult;
+import com.jitrace.app.channel.question.CaseQuestionAnswerService;
 import com.jitrace.app.channel.question.PartnerCaseQuestion;
-import com.jitrace.app.channel.question.QuestionAnswerService;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
@@ -15,30 +15,30 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class BrandQuestionList {
-    private final QuestionAnswerService questionAnswerService;
+    private final CaseQuestionAnswerService caseQuestionAnswerService;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
     private @Nullable List<PartnerCaseQuestion> questions;
 
     @Inject
     BrandQuestionList(
-            QuestionAnswerService questionAnswerService,
+            CaseQuestionAnswerService caseQuestionAnswerService,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext) {
-        this.questionAnswerService = questionAnswerService;
+        this.caseQuestionAnswerService = caseQuestionAnswerService;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
     }
 
     public List<PartnerCaseQuestion> all() {
         if (questions == null) {
-            questions = questionAnswerService.all(0);
+            questions = caseQuestionAnswerService.all(0);
         }
         return questions;
     }
 
     public @Nullable String reply(String id) {
-        CaseStepResult outcome = questionAnswerService.answer(id, pageAddress.text("words-" + id));
+        CaseStepResult outcome = caseQuestionAnswerService.answer(id, pageAddress.text("words-" + id));
         return outcome == CaseStepResult.DONE
                 ? consolePageContext.go("questions", "questions.answered")
                 : consolePageContext.refuse(outcome.in(consolePageContext.text()));

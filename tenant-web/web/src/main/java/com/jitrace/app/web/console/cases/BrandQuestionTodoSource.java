@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.cases;
 
-import com.jitrace.app.channel.question.QuestionAnswerService;
+import com.jitrace.app.channel.question.CaseQuestionAnswerService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -14,12 +14,13 @@ import java.util.TreeMap;
 /** Lists the brands' open questions on a partner's home page. */
 @Dependent
 class BrandQuestionTodoSource implements TodoSource {
-    private final QuestionAnswerService questionAnswerService;
+    private final CaseQuestionAnswerService caseQuestionAnswerService;
     private final ConsolePageContext consolePageContext;
 
     @Inject
-    BrandQuestionTodoSource(QuestionAnswerService questionAnswerService, ConsolePageContext consolePageContext) {
-        this.questionAnswerService = questionAnswerService;
+    BrandQuestionTodoSource(
+            CaseQuestionAnswerService caseQuestionAnswerService, ConsolePageContext consolePageContext) {
+        this.caseQuestionAnswerService = caseQuestionAnswerService;
         this.consolePageContext = consolePageContext;
     }
 
@@ -28,7 +29,7 @@ class BrandQuestionTodoSource implements TodoSource {
         if (!who.has(Role.DISTRIBUTOR) && !who.has(Role.SUPPLIER)) {
             return List.of();
         }
-        return new TreeMap<>(questionAnswerService.waiting())
+        return new TreeMap<>(caseQuestionAnswerService.waiting())
                 .entrySet().stream()
                         .map(brand -> new Todo(
                                 consolePageContext.say("brand-question.todo", brand.getKey(), brand.getValue()),

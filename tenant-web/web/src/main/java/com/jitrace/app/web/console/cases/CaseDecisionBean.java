@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public class CaseDecisionBean {
     private final CaseDecisionService caseDecisionService;
     private final PartnerQuestionService partnerQuestionService;
-    private final CasePage page;
+    private final AlertCasePage alertCasePage;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
     private String reason = "";
@@ -31,12 +31,12 @@ public class CaseDecisionBean {
     CaseDecisionBean(
             CaseDecisionService caseDecisionService,
             PartnerQuestionService partnerQuestionService,
-            CasePage page,
+            AlertCasePage alertCasePage,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext) {
         this.caseDecisionService = caseDecisionService;
         this.partnerQuestionService = partnerQuestionService;
-        this.page = page;
+        this.alertCasePage = alertCasePage;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
     }
@@ -45,11 +45,11 @@ public class CaseDecisionBean {
     public record DecisionChoice(String name, String label, String effect) {}
 
     public List<DecisionChoice> choices() {
-        return CaseDecision.of(page.alert()).stream()
+        return CaseDecision.of(alertCasePage.alert()).stream()
                 .map(one -> new DecisionChoice(
                         one.name(),
                         consolePageContext.say("alert.decision." + one),
-                        consolePageContext.say(one.mark(page.alert())
+                        consolePageContext.say(one.mark(alertCasePage.alert())
                                 .map(mark -> "code-mark." + mark + ".effect")
                                 .orElse("case.effect." + one))))
                 .toList();
@@ -59,18 +59,20 @@ public class CaseDecisionBean {
         Optional<CaseDecision> chosen = Stream.of(CaseDecision.values())
                 .filter(one -> one.name().equals(pageAddress.text("decision")))
                 .findFirst();
-        return page.after(
-                chosen.map(decision -> caseDecisionService.decide(page.id(), decision, reason))
+        return alertCasePage.after(
+                chosen.map(decision -> caseDecisionService.decide(alertCasePage.id(), decision, reason))
                         .orElse(CaseStepResult.WRONG_DECISION),
                 "case.decided");
     }
 
     public @Nullable String ask() {
-        return page.after(
+        return alertCasePage.after(
                 partnerQuestionService.ask(
-                        page.id(), question, !pageAddress.text("with-items").isEmpty()),
+                        alertCasePage.id(),
+                        question,
+                        !pageAddress.text("with-items").isEmpty()),
                 "case.asked",
-                page.alert().partnerName());
+                alertCasePage.alert().partnerName());
     }
 
     public String getReason() {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class CaseHandlingBean {
     private final CaseworkService caseworkService;
-    private final CasePage page;
+    private final AlertCasePage alertCasePage;
     private final CurrentUser user;
     private @Nullable UploadedFormFile photo;
     private String colleague = "";
@@ -28,9 +28,9 @@ public class CaseHandlingBean {
     private String reference = "";
 
     @Inject
-    CaseHandlingBean(CaseworkService caseworkService, CasePage page, CurrentUser user) {
+    CaseHandlingBean(CaseworkService caseworkService, AlertCasePage alertCasePage, CurrentUser user) {
         this.caseworkService = caseworkService;
-        this.page = page;
+        this.alertCasePage = alertCasePage;
         this.user = user;
     }
 
@@ -39,30 +39,31 @@ public class CaseHandlingBean {
     }
 
     public @Nullable String take() {
-        return page.after(caseworkService.assign(page.id(), user.required().accountId()), "case.taken");
+        return alertCasePage.after(
+                caseworkService.assign(alertCasePage.id(), user.required().accountId()), "case.taken");
     }
 
     public boolean isMine() {
-        return page.alert().assignee().equals(user.required().accountId());
+        return alertCasePage.alert().assignee().equals(user.required().accountId());
     }
 
     public @Nullable String assign() {
-        return page.after(caseworkService.assign(page.id(), colleague), "case.saved");
+        return alertCasePage.after(caseworkService.assign(alertCasePage.id(), colleague), "case.saved");
     }
 
     public @Nullable String addNote() {
-        return page.after(caseworkService.note(page.id(), note), "case.saved");
+        return alertCasePage.after(caseworkService.note(alertCasePage.id(), note), "case.saved");
     }
 
     public @Nullable String attach() {
-        return page.after(caseworkService.attach(page.id(), reference), "case.saved");
+        return alertCasePage.after(caseworkService.attach(alertCasePage.id(), reference), "case.saved");
     }
 
     public @Nullable String addPhoto() throws IOException {
         try (InputStream upload = photo == null ? InputStream.nullInputStream() : photo.getInputStream()) {
-            return page.after(
+            return alertCasePage.after(
                     caseworkService.addPhoto(
-                            page.id(), upload.readNBytes(PictureService.UPLOAD_BYTES_MAX + 1), caption),
+                            alertCasePage.id(), upload.readNBytes(PictureService.UPLOAD_BYTES_MAX + 1), caption),
                     "case.saved");
         }
     }

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.cases;
 
 import com.jitrace.app.channel.casework.CaseStepResult;
 import com.jitrace.app.channel.casework.CaseViewService;
-import com.jitrace.app.consumer.report.ReportHandlingService;
+import com.jitrace.app.consumer.report.ProblemReportHandlingService;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class CaseReportsBean {
     private final CaseViewService caseViewService;
-    private final ReportHandlingService reportHandlingService;
-    private final CasePage page;
+    private final ProblemReportHandlingService problemReportHandlingService;
+    private final AlertCasePage alertCasePage;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
     private String answer = "";
@@ -27,13 +27,13 @@ public class CaseReportsBean {
     @Inject
     CaseReportsBean(
             CaseViewService caseViewService,
-            ReportHandlingService reportHandlingService,
-            CasePage page,
+            ProblemReportHandlingService problemReportHandlingService,
+            AlertCasePage alertCasePage,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext) {
         this.caseViewService = caseViewService;
-        this.reportHandlingService = reportHandlingService;
-        this.page = page;
+        this.problemReportHandlingService = problemReportHandlingService;
+        this.alertCasePage = alertCasePage;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
     }
@@ -44,12 +44,12 @@ public class CaseReportsBean {
     }
 
     public @Nullable String close() {
-        OptionalInt closed = reportHandlingService.close(
-                caseViewService.unclosedReports(page.id(), pageAddress.number("until", 0)), answer);
+        OptionalInt closed = problemReportHandlingService.close(
+                caseViewService.unclosedReports(alertCasePage.id(), pageAddress.number("until", 0)), answer);
         return closed.isPresent()
-                ? page.after(CaseStepResult.DONE, "reports.closed-many", closed.getAsInt())
-                : consolePageContext.refuse(
-                        consolePageContext.say("reports.answer-needed", ReportHandlingService.ANSWER_CHARACTERS_MAX));
+                ? alertCasePage.after(CaseStepResult.DONE, "reports.closed-many", closed.getAsInt())
+                : consolePageContext.refuse(consolePageContext.say(
+                        "reports.answer-needed", ProblemReportHandlingService.ANSWER_CHARACTERS_MAX));
     }
 
     public String getAnswer() {

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.catalogue;
 
 import com.jitrace.app.extension.PackFieldSet;
-import com.jitrace.app.web.console.form.AttributeForm;
+import com.jitrace.app.web.console.form.PackAttributeInput;
 import java.util.List;
 import java.util.Locale;
 
@@ -10,13 +10,13 @@ import java.util.Locale;
  *
  * @param own whether they are the brand's own
  */
-public record ProductPackForm(String name, boolean own, List<AttributeForm> attributes) {
+public record ProductPackForm(String name, boolean own, List<PackAttributeInput> attributes) {
     static List<ProductPackForm> all(List<PackFieldSet> sets, Locale language) {
         return sets.stream()
                 .map(set -> new ProductPackForm(
                         set.pack().texts(language).name(),
                         set.pack().isOwn(),
-                        AttributeForm.of(set.fields(), language)))
+                        PackAttributeInput.of(set.fields(), language)))
                 .toList();
     }
 }

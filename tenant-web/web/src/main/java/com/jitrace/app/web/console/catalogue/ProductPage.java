@@ -15,7 +15,7 @@ import com.jitrace.app.goods.catalogue.ProductTexts;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.console.form.AttributeForm;
+import com.jitrace.app.web.console.form.PackAttributeInput;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.SubmissionList;
 import jakarta.faces.view.ViewScoped;
@@ -231,7 +231,7 @@ public class ProductPage implements Serializable {
                 ? consolePageContext.say("product.field." + problem.field())
                 : attributes().stream()
                         .filter(form -> form.name().equals(problem.field()))
-                        .map(AttributeForm::label)
+                        .map(PackAttributeInput::label)
                         .findFirst()
                         .orElse(problem.field());
         String advice = problem.in(consolePageContext.text());
@@ -248,7 +248,7 @@ public class ProductPage implements Serializable {
 
     /** A product is of an industry as soon as it has one of its values. */
     public boolean isOf(ProductPackForm industry) {
-        return industry.attributes().stream().map(AttributeForm::name).anyMatch(filled()::containsKey);
+        return industry.attributes().stream().map(PackAttributeInput::name).anyMatch(filled()::containsKey);
     }
 
     /** Also those of packs that are off or gone. */
@@ -256,7 +256,7 @@ public class ProductPage implements Serializable {
         return productPackFields.labelled(filled(), consolePageContext.text().language());
     }
 
-    private List<AttributeForm> attributes() {
+    private List<PackAttributeInput> attributes() {
         return industries().stream().flatMap(pack -> pack.attributes().stream()).toList();
     }
 

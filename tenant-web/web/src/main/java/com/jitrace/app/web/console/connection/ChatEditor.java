@@ -31,18 +31,18 @@ public class ChatEditor {
     private final Map<NotificationTopic, Boolean> topics = new EnumMap<>(NotificationTopic.class);
 
     private final WebhookService webhookService;
-    private final ConnectionsPage page;
+    private final WebhooksPage webhooksPage;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
 
     @Inject
     ChatEditor(
             WebhookService webhookService,
-            ConnectionsPage page,
+            WebhooksPage webhooksPage,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext) {
         this.webhookService = webhookService;
-        this.page = page;
+        this.webhooksPage = webhooksPage;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
     }
@@ -51,7 +51,7 @@ public class ChatEditor {
     void begin() {
         language = consolePageContext.text().language().tag();
         allTopics().forEach(topic -> topics.put(topic, topic != NotificationTopic.ADMINISTRATION));
-        for (Webhook webhook : page.chosen()) {
+        for (Webhook webhook : webhooksPage.chosen()) {
             label = webhook.label();
             webhook.chat().ifPresent(chat -> {
                 format = chat.format().name();
@@ -75,7 +75,7 @@ public class ChatEditor {
 
     /** For a new chat, whose service is not chosen yet, and for one that can have a secret. */
     public boolean isSecretAsked() {
-        return page.chosen().stream()
+        return webhooksPage.chosen().stream()
                 .flatMap(webhook -> webhook.chat().stream())
                 .allMatch(chat -> chat.format().signs());
     }

@@ -23,25 +23,25 @@ public class WebhookEditor {
     private String types = "";
     private String secret = "";
     private final WebhookService webhookService;
-    private final ConnectionsPage page;
+    private final WebhooksPage webhooksPage;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
 
     @Inject
     WebhookEditor(
             WebhookService webhookService,
-            ConnectionsPage page,
+            WebhooksPage webhooksPage,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext) {
         this.webhookService = webhookService;
-        this.page = page;
+        this.webhooksPage = webhooksPage;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
     }
 
     @PostConstruct
     void begin() {
-        for (Webhook webhook : page.chosen()) {
+        for (Webhook webhook : webhooksPage.chosen()) {
             label = webhook.label();
             url = webhook.url();
             types = String.join(", ", webhook.types());
@@ -71,7 +71,7 @@ public class WebhookEditor {
             case WebhookService.NotSaved not -> refuse(not);
             case WebhookService.Added added -> {
                 secret = added.secret();
-                page.reload();
+                webhooksPage.reload();
                 yield null;
             }
         };

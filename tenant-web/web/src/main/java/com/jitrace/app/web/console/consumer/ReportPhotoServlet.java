@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.consumer;
 
-import com.jitrace.app.consumer.report.ReportHandlingService;
+import com.jitrace.app.consumer.report.ProblemReportHandlingService;
 import com.jitrace.app.consumer.report.ReportPhoto;
 import com.jitrace.app.goods.media.Picture;
 import jakarta.inject.Inject;
@@ -16,18 +16,18 @@ import java.util.Optional;
 public class ReportPhotoServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
-    private final transient ReportHandlingService reportHandlingService;
+    private final transient ProblemReportHandlingService problemReportHandlingService;
 
     @Inject
-    public ReportPhotoServlet(ReportHandlingService reportHandlingService) {
-        this.reportHandlingService = reportHandlingService;
+    public ReportPhotoServlet(ProblemReportHandlingService problemReportHandlingService) {
+        this.problemReportHandlingService = problemReportHandlingService;
     }
 
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         String id = Optional.ofNullable(request.getParameter("id")).orElse("");
         String hash = Optional.ofNullable(request.getParameter("hash")).orElse("");
-        Optional<ReportPhoto> photo = reportHandlingService.one(id, hash);
+        Optional<ReportPhoto> photo = problemReportHandlingService.one(id, hash);
         if (photo.isEmpty()) {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);
             return;

@@ -2,8 +2,8 @@ package com.jitrace.app.web.console.customer;
 
 import com.jitrace.app.governance.filing.DomainIcpFiling;
 import com.jitrace.app.governance.filing.DomainVerificationFile;
-import com.jitrace.app.governance.filing.FilingService;
-import com.jitrace.app.governance.filing.FilingService.DomainEntries;
+import com.jitrace.app.governance.filing.IcpFilingService;
+import com.jitrace.app.governance.filing.IcpFilingService.DomainEntries;
 import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.annotation.PostConstruct;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class DomainFilingBean {
-    private final FilingService filings;
+    private final IcpFilingService icpFilingService;
     private final PageAddress pageAddress;
     private final SaveResultMessages saveResultMessages;
     private Optional<DomainEntries> stored = Optional.empty();
@@ -34,15 +34,16 @@ public class DomainFilingBean {
     private String fileContent = "";
 
     @Inject
-    DomainFilingBean(FilingService filings, PageAddress pageAddress, SaveResultMessages saveResultMessages) {
-        this.filings = filings;
+    DomainFilingBean(
+            IcpFilingService icpFilingService, PageAddress pageAddress, SaveResultMessages saveResultMessages) {
+        this.icpFilingService = icpFilingService;
         this.pageAddress = pageAddress;
         this.saveResultMessages = saveResultMessages;
     }
 
     @PostConstruct
     void load() {
-        stored = filings.entries(domain());
+        stored = icpFilingService.entries(domain());
         DomainIcpFiling filing = stored.map(DomainEntries::filing).orElse(DomainIcpFiling.NONE);
         company = filing.company();
         registration = filing.registrationNumber();
@@ -52,7 +53,7 @@ public class DomainFilingBean {
     }
 
     public String domain() {
-        return isOfPlatform() ? FilingService.PLATFORM : pageAddress.text("tab");
+        return isOfPlatform() ? IcpFilingService.PLATFORM : pageAddress.text("tab");
     }
 
     public boolean isEditable() {
@@ -65,16 +66,16 @@ public class DomainFilingBean {
 
     public @Nullable String save() {
         DomainIcpFiling filing = new DomainIcpFiling(company, registration, icp, police, blockchain);
-        return saveResultMessages.tell(page(), "legal.saved", filings.save(domain(), filing));
+        return saveResultMessages.tell(page(), "legal.saved", icpFilingService.save(domain(), filing));
     }
 
     public @Nullable String addFile() {
         DomainVerificationFile file = new DomainVerificationFile(fileName, fileContent);
-        return saveResultMessages.tell(page(), "filing.file-added", filings.addFile(domain(), file));
+        return saveResultMessages.tell(page(), "filing.file-added", icpFilingService.addFile(domain(), file));
     }
 
     public @Nullable String removeFile(String name) {
-        return saveResultMessages.tell(page(), "filing.file-removed", filings.removeFile(domain(), name));
+        return saveResultMessages.tell(page(), "filing.file-removed", icpFilingService.removeFile(domain(), name));
     }
 
     private boolean isOfPlatform() {

@@ -81,8 +81,8 @@ public class PackInputs {
         return new FileInput("pack-" + prefix + ":" + name);
     }
 
-    public List<AttributeForm> forms(List<PackField> fields) {
-        return AttributeForm.of(fields, consolePageContext.locale());
+    public List<PackAttributeInput> forms(List<PackField> fields) {
+        return PackAttributeInput.of(fields, consolePageContext.locale());
     }
 
     /** What was sent, or else what is stored. */

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.goods;
 
-import com.jitrace.app.goods.outcome.RefusedRecordService;
+import com.jitrace.app.goods.outcome.ChainRefusalExplainer;
 import com.jitrace.app.web.console.layout.HomePage;
 import com.jitrace.app.web.console.layout.SubmissionList;
 import jakarta.enterprise.context.RequestScoped;
@@ -11,14 +11,14 @@ import jakarta.inject.Named;
 @Named
 @RequestScoped
 public class ChainRefusalTexts {
-    private final RefusedRecordService refusedRecordService;
+    private final ChainRefusalExplainer chainRefusalExplainer;
     private final MovementResultMessages movementResultMessages;
     private final HomePage home;
 
     @Inject
     ChainRefusalTexts(
-            RefusedRecordService refusedRecordService, MovementResultMessages movementResultMessages, HomePage home) {
-        this.refusedRecordService = refusedRecordService;
+            ChainRefusalExplainer chainRefusalExplainer, MovementResultMessages movementResultMessages, HomePage home) {
+        this.chainRefusalExplainer = chainRefusalExplainer;
         this.movementResultMessages = movementResultMessages;
         this.home = home;
     }
@@ -26,7 +26,7 @@ public class ChainRefusalTexts {
     /** The validators' finding about the goods, or else what to do. */
     public String of(SubmissionList.Row row) {
         return row.state().equals("refused") && home.isMovingGoods()
-                ? refusedRecordService
+                ? chainRefusalExplainer
                         .find(row.id())
                         .map(movementResultMessages::sentence)
                         .orElse(row.advice())

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.delivery.DamagedOrMissingPieces;
 import com.jitrace.app.goods.delivery.DeliveryDiscrepancyDecision;
-import com.jitrace.app.goods.delivery.DeliverySettlementService;
+import com.jitrace.app.goods.delivery.DiscrepancySettlementService;
 import com.jitrace.app.goods.delivery.ReportedPieceState;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -33,7 +33,7 @@ public class DeliveryReportsPage implements Serializable {
     private static final long serialVersionUID = 1L;
 
     @Inject
-    private DeliverySettlementService deliverySettlementService;
+    private DiscrepancySettlementService discrepancySettlementService;
 
     @Inject
     private DisplayNameLookup displayNameLookup;
@@ -49,7 +49,7 @@ public class DeliveryReportsPage implements Serializable {
 
     private List<DamagedOrMissingPieces> lines() {
         if (lines == null) {
-            lines = List.copyOf(deliverySettlementService.all());
+            lines = List.copyOf(discrepancySettlementService.all());
         }
         return lines;
     }
@@ -173,12 +173,12 @@ public class DeliveryReportsPage implements Serializable {
                 .map(DamagedOrMissingPieces::report)
                 .distinct()
                 .toList()) {
-            switch (deliverySettlementService.settle(report, decision, Optional.empty())) {
-                case DeliverySettlementService.Settled settled -> {
+            switch (discrepancySettlementService.settle(report, decision, Optional.empty())) {
+                case DiscrepancySettlementService.Settled settled -> {
                     items += settled.items();
                     done = settled.done();
                 }
-                case DeliverySettlementService.NotSettled not -> {
+                case DiscrepancySettlementService.NotSettled not -> {
                     lines = null;
                     return consolePageContext.refuse(not.refusal().sentence(consolePageContext.text()));
                 }

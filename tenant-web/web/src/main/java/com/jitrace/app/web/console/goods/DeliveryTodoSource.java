@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.delivery.DamagedOrMissingPieces;
 import com.jitrace.app.goods.delivery.DeliveryDiscrepancyDecision;
-import com.jitrace.app.goods.delivery.DeliverySettlementService;
+import com.jitrace.app.goods.delivery.DiscrepancySettlementService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.web.console.insight.DisplayNameLookup;
@@ -21,16 +21,16 @@ import java.util.stream.Collectors;
 class DeliveryTodoSource implements TodoSource {
     private static final String LIST = "/console/incoming.xhtml#reports";
 
-    private final DeliverySettlementService deliverySettlementService;
+    private final DiscrepancySettlementService discrepancySettlementService;
     private final DisplayNameLookup displayNameLookup;
     private final ConsolePageContext consolePageContext;
 
     @Inject
     DeliveryTodoSource(
-            DeliverySettlementService deliverySettlementService,
+            DiscrepancySettlementService discrepancySettlementService,
             DisplayNameLookup displayNameLookup,
             ConsolePageContext consolePageContext) {
-        this.deliverySettlementService = deliverySettlementService;
+        this.discrepancySettlementService = discrepancySettlementService;
         this.displayNameLookup = displayNameLookup;
         this.consolePageContext = consolePageContext;
     }
@@ -40,7 +40,7 @@ class DeliveryTodoSource implements TodoSource {
         if (!who.has(Role.BRAND_ADMIN) && !who.has(Role.BRAND_USER) && !who.has(Role.DISTRIBUTOR)) {
             return List.of();
         }
-        Map<String, Integer> pieces = deliverySettlementService.newest().stream()
+        Map<String, Integer> pieces = discrepancySettlementService.newest().stream()
                 .filter(line -> line.state().isOpen())
                 .filter(line -> line.byUs()
                         || line.askedBack() && line.decisions().contains(DeliveryDiscrepancyDecision.SEND_BACK))

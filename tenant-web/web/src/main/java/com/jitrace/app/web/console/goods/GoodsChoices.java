@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.movement.step.ImportableAct;
 import com.jitrace.app.goods.packing.SsccService;
-import com.jitrace.app.goods.recording.LastPlaceService;
+import com.jitrace.app.goods.recording.LastUserPlaceService;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -26,7 +26,7 @@ public class GoodsChoices {
 
     private final PartnerLookup partnerLookup;
     private final SsccService ssccService;
-    private final LastPlaceService lastPlaceService;
+    private final LastUserPlaceService lastUserPlaceService;
     private final HomePage home;
     private final CurrentUser user;
     private final Clock clock;
@@ -35,14 +35,14 @@ public class GoodsChoices {
     GoodsChoices(
             PartnerLookup partnerLookup,
             SsccService ssccService,
-            LastPlaceService lastPlaceService,
+            LastUserPlaceService lastUserPlaceService,
             HomePage home,
             CurrentUser user,
             Clock clock) {
         this.clock = clock;
         this.partnerLookup = partnerLookup;
         this.ssccService = ssccService;
-        this.lastPlaceService = lastPlaceService;
+        this.lastUserPlaceService = lastUserPlaceService;
         this.home = home;
         this.user = user;
     }
@@ -108,10 +108,10 @@ public class GoodsChoices {
     }
 
     Optional<PlaceInput> lastPlace() {
-        return lastPlaceService.last();
+        return lastUserPlaceService.last();
     }
 
     void keepPlace(PlaceInput place) {
-        lastPlaceService.keep(place);
+        lastUserPlaceService.keep(place);
     }
 }

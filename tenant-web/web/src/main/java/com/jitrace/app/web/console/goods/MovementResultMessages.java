@@ -2,10 +2,10 @@ package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.goods.outcome.BlockedGoods;
+import com.jitrace.app.goods.outcome.ChainRefusalExplainer;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.RefusedRecordService;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.insight.DisplayTexts;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -94,7 +94,7 @@ public class MovementResultMessages {
     }
 
     /** The validators' finding about the goods, as a sentence. */
-    String sentence(RefusedRecordService.Said said) {
+    String sentence(ChainRefusalExplainer.Said said) {
         return consolePageContext.say(
                 said.some() ? "goods.said-some" : "goods.said",
                 name(said.goods()),

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.goods;
 
-import com.jitrace.app.goods.recording.LastPlaceService;
+import com.jitrace.app.goods.recording.LastUserPlaceService;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
@@ -9,22 +9,22 @@ import jakarta.inject.Inject;
 /** The place field of a form that records goods: it begins with the person's last place, and keeps the one that is sent. */
 @RequestScoped
 public class PlaceField {
-    private final LastPlaceService lastPlaceService;
+    private final LastUserPlaceService lastUserPlaceService;
     private final MovementResultMessages movementResultMessages;
     private final ConsolePageContext consolePageContext;
 
     @Inject
     PlaceField(
-            LastPlaceService lastPlaceService,
+            LastUserPlaceService lastUserPlaceService,
             MovementResultMessages movementResultMessages,
             ConsolePageContext consolePageContext) {
-        this.lastPlaceService = lastPlaceService;
+        this.lastUserPlaceService = lastUserPlaceService;
         this.movementResultMessages = movementResultMessages;
         this.consolePageContext = consolePageContext;
     }
 
     public void prefill(PlaceForm place) {
-        lastPlaceService
+        lastUserPlaceService
                 .last()
                 .ifPresent(last -> place.show(last, consolePageContext.text().language()));
     }
@@ -35,7 +35,7 @@ public class PlaceField {
             movementResultMessages.noPlace(place);
             return false;
         }
-        place.where().ifPresent(lastPlaceService::keep);
+        place.where().ifPresent(lastUserPlaceService::keep);
         return true;
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.goods;
 
-import com.jitrace.app.goods.outcome.RecordedGoodsService;
+import com.jitrace.app.goods.outcome.SubmissionGoodsService;
 import com.jitrace.app.web.console.insight.DisplayTexts;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.HomePage;
@@ -18,22 +18,22 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class RecordedGoodsWording {
-    private final RecordedGoodsService recordedGoodsService;
+    private final SubmissionGoodsService submissionGoodsService;
     private final SubmissionList submissionList;
     private final HomePage home;
     private final DisplayTexts displayTexts;
     private final ConsolePageContext consolePageContext;
-    private @Nullable Map<Long, RecordedGoodsService.About> all;
+    private @Nullable Map<Long, SubmissionGoodsService.About> all;
     private Map<String, String> products = Map.of();
 
     @Inject
     RecordedGoodsWording(
-            RecordedGoodsService recordedGoodsService,
+            SubmissionGoodsService submissionGoodsService,
             SubmissionList submissionList,
             HomePage home,
             DisplayTexts displayTexts,
             ConsolePageContext consolePageContext) {
-        this.recordedGoodsService = recordedGoodsService;
+        this.submissionGoodsService = submissionGoodsService;
         this.submissionList = submissionList;
         this.home = home;
         this.displayTexts = displayTexts;
@@ -44,14 +44,14 @@ public class RecordedGoodsWording {
     public String goods(SubmissionList.Row row) {
         if (all == null) {
             all = home.isMovingGoods()
-                    ? recordedGoodsService.of(submissionList.newest().stream()
+                    ? submissionGoodsService.of(submissionList.newest().stream()
                             .map(SubmissionList.Row::id)
                             .toList())
                     : Map.of();
             products = displayTexts.products(
                     all.values().stream().flatMap(one -> one.batches().stream()).toList());
         }
-        RecordedGoodsService.About about = all.get(row.id());
+        SubmissionGoodsService.About about = all.get(row.id());
         List<String> parts = new ArrayList<>();
         if (about != null && about.items() > 0) {
             List<String> names = about.batches().stream()

@@ -21,7 +21,7 @@ public class BrandOnboardingSteps {
     private final ProductListQueries productListQueries;
     private final GoodsNameQueries goodsNameQueries;
     private final Navigation navigation;
-    private final GuidePage guide;
+    private final GuidedStartPage guidedStartPage;
     private final SoleApprovalService soleApprovalService;
 
     @Inject
@@ -29,12 +29,12 @@ public class BrandOnboardingSteps {
             ProductListQueries productListQueries,
             GoodsNameQueries goodsNameQueries,
             Navigation navigation,
-            GuidePage guide,
+            GuidedStartPage guidedStartPage,
             SoleApprovalService soleApprovalService) {
         this.productListQueries = productListQueries;
         this.goodsNameQueries = goodsNameQueries;
         this.navigation = navigation;
-        this.guide = guide;
+        this.guidedStartPage = guidedStartPage;
         this.soleApprovalService = soleApprovalService;
     }
 
@@ -50,7 +50,8 @@ public class BrandOnboardingSteps {
     private List<FirstStep> ofBrand() {
         // a brand that has ordered codes without the guide knows its way
         long orders = productListQueries.orderCount();
-        boolean labelled = orders > 1 || (orders == 1 && !guide.isAt("LABELS") && !guide.isAt("RELEASE"));
+        boolean labelled =
+                orders > 1 || (orders == 1 && !guidedStartPage.isAt("LABELS") && !guidedStartPage.isAt("RELEASE"));
         FirstStep label = new FirstStep("label", labelled, "/console/start.xhtml");
         return !navigation.allows("brand")
                 ? List.of(label)

@@ -22,7 +22,7 @@ public class FirstLabelsBean {
 
     private String count = LABELS_ON_A_SHEET;
     private final FirstLabelService firstLabelService;
-    private final GuidePage page;
+    private final GuidedStartPage guidedStartPage;
     private final SaveResultMessages saveResultMessages;
     private final MovementResultMessages movementResultMessages;
     private final ConsolePageContext consolePageContext;
@@ -30,12 +30,12 @@ public class FirstLabelsBean {
     @Inject
     FirstLabelsBean(
             FirstLabelService firstLabelService,
-            GuidePage page,
+            GuidedStartPage guidedStartPage,
             SaveResultMessages saveResultMessages,
             MovementResultMessages movementResultMessages,
             ConsolePageContext consolePageContext) {
         this.firstLabelService = firstLabelService;
-        this.page = page;
+        this.guidedStartPage = guidedStartPage;
         this.saveResultMessages = saveResultMessages;
         this.movementResultMessages = movementResultMessages;
         this.consolePageContext = consolePageContext;
@@ -54,7 +54,7 @@ public class FirstLabelsBean {
 
     public @Nullable String makeLabels() {
         List<FieldFault> faults = firstLabelService.orderLabels();
-        page.forget();
+        guidedStartPage.forget();
         return faults.isEmpty() ? release() : saveResultMessages.refuse(faults);
     }
 

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.industry;
 
 import com.jitrace.app.extension.editing.CustomFieldInput;
-import com.jitrace.app.extension.editing.OperandReader;
 import com.jitrace.app.extension.editing.PackFileEdits;
+import com.jitrace.app.extension.editing.RuleOperandReader;
 import com.jitrace.app.extension.editing.RuleSetDraftService;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.text.BilingualText;
@@ -44,7 +44,7 @@ public class RuleSetDialogsBean {
     private static final List<String> ENDING_STEPS =
             List.of("assemble", "disassemble", "take-out", "return", "receive", "unpack");
 
-    private final RulesPage page;
+    private final BrandRulesPage brandRulesPage;
     private final RuleSetDraftService drafts;
     private final SaveResultMessages saveResultMessages;
     private final PageAddress pageAddress;
@@ -54,12 +54,12 @@ public class RuleSetDialogsBean {
 
     @Inject
     RuleSetDialogsBean(
-            RulesPage page,
+            BrandRulesPage brandRulesPage,
             RuleSetDraftService drafts,
             SaveResultMessages saveResultMessages,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext) {
-        this.page = page;
+        this.brandRulesPage = brandRulesPage;
         this.drafts = drafts;
         this.saveResultMessages = saveResultMessages;
         this.pageAddress = pageAddress;
@@ -84,14 +84,14 @@ public class RuleSetDialogsBean {
     }
 
     private Map<String, List<String>> stored(String dialog, String id) {
-        PackFile edited = page.file();
+        PackFile edited = brandRulesPage.file();
         Map<String, List<String>> all = new HashMap<>();
         switch (dialog) {
             case "field" -> {
                 all.put("owner", List.of(pageAddress.text("step").isEmpty() ? "PRODUCT" : pageAddress.text("step")));
                 all.put("type", List.of(pageAddress.text("step").isEmpty() ? "TEXT" : "NUMBER"));
                 all.put("shown", tick(pageAddress.text("step").isEmpty()));
-                page.fields().stream()
+                brandRulesPage.fields().stream()
                         .filter(row -> row.field().id().equals(id) && row.step().equals(pageAddress.text("step")))
                         .forEach(row -> putField(row, all));
             }
@@ -115,7 +115,7 @@ public class RuleSetDialogsBean {
         return all;
     }
 
-    private void putField(RulesPage.FieldRow row, Map<String, List<String>> all) {
+    private void putField(BrandRulesPage.FieldRow row, Map<String, List<String>> all) {
         FieldDefinition field = row.field();
         putCommon(field.label(), row.shown(), field.closed(), all);
         all.put("owner", List.of(row.step().isEmpty() ? field.target().name() : row.step()));
@@ -123,8 +123,8 @@ public class RuleSetDialogsBean {
         all.put("unit", field.unit().map(Unit::symbol).stream().toList());
         all.put("choices", field.choices());
         all.put("required", tick(field.required()));
-        all.put("min", List.of(page.wording().limit(field.min())));
-        all.put("max", List.of(page.wording().limit(field.max())));
+        all.put("min", List.of(brandRulesPage.wording().limit(field.min())));
+        all.put("max", List.of(brandRulesPage.wording().limit(field.max())));
     }
 
     private static void putCommon(LocalizedText label, boolean shown, boolean closed, Map<String, List<String>> all) {
@@ -156,13 +156,13 @@ public class RuleSetDialogsBean {
                         Stream.of("PRODUCT", "LOT")
                                 .map(target -> new Option(target, consolePageContext.say("fields.target." + target))),
                         Stream.concat(
-                                        page.steps().stream().map(StepDefinition::id),
+                                        brandRulesPage.steps().stream().map(StepDefinition::id),
                                         Stream.of(Act.values()).map(Act::id))
                                 .map(step -> new Option(
                                         step,
                                         consolePageContext.say(
                                                 "own-rules.of-step",
-                                                page.wording().point(step)))))
+                                                brandRulesPage.wording().point(step)))))
                 .filter(option -> pageAddress.text("id").isEmpty() || has("owner", option.value()))
                 .toList();
     }
@@ -173,15 +173,16 @@ public class RuleSetDialogsBean {
 
     /** The labels of the product's numbers, which can be limits. */
     public List<String> productNumbers() {
-        return page.wording().facts().all().stream()
+        return brandRulesPage.wording().facts().all().stream()
                 .filter(fact -> fact.scope() == Fact.Scope.PRODUCT && fact.type() == FactType.NUMBER)
-                .map(page.wording()::label)
+                .map(brandRulesPage.wording()::label)
                 .toList();
     }
 
     /** Of the step that the address names. */
     public boolean hasLimits() {
-        return page.file()
+        return brandRulesPage
+                .file()
                 .step(pageAddress.text("id"))
                 .filter(StepDefinition::hasLimits)
                 .isPresent();
@@ -190,12 +191,12 @@ public class RuleSetDialogsBean {
     public List<Option> endingSteps() {
         return Stream.of(
                         ENDING_STEPS.stream(),
-                        page.steps().stream().map(StepDefinition::id),
+                        brandRulesPage.steps().stream().map(StepDefinition::id),
                         values("ended-by").stream())
                 .flatMap(names -> names)
                 .distinct()
                 .filter(name -> !name.equals(pageAddress.text("id")))
-                .map(name -> new Option(name, page.wording().point(name)))
+                .map(name -> new Option(name, brandRulesPage.wording().point(name)))
                 .toList();
     }
 
@@ -207,7 +208,7 @@ public class RuleSetDialogsBean {
                 .findFirst()
                 .orElse(FactType.TEXT);
         boolean number = type == FactType.NUMBER;
-        OperandReader limits = new OperandReader(page.wording());
+        RuleOperandReader limits = new RuleOperandReader(brandRulesPage.wording());
         SaveResult outcome = drafts.saveField(new CustomFieldInput(
                 pageAddress.text("id"),
                 ofStep ? FieldDefinition.Target.STEP : FieldDefinition.Target.valueOf(owner),
@@ -221,12 +222,12 @@ public class RuleSetDialogsBean {
                 isTicked("retired"),
                 ofStep && number ? limits.limit(pageAddress.text("min"), pageAddress.text("unit")) : Operand.NONE,
                 ofStep && number ? limits.limit(pageAddress.text("max"), pageAddress.text("unit")) : Operand.NONE));
-        return saveResultMessages.tell(RulesPage.PAGE, ofStep ? "own-rules.saved" : "fields.saved", outcome);
+        return saveResultMessages.tell(BrandRulesPage.PAGE, ofStep ? "own-rules.saved" : "fields.saved", outcome);
     }
 
     public @Nullable String saveStep() {
         return saveResultMessages.tell(
-                RulesPage.PAGE,
+                BrandRulesPage.PAGE,
                 "own-rules.saved",
                 drafts.saveStep(new PackFileEdits.OwnStepInput(
                         pageAddress.text("id"),
@@ -239,7 +240,7 @@ public class RuleSetDialogsBean {
 
     public @Nullable String saveFileKind() {
         return saveResultMessages.tell(
-                RulesPage.PAGE,
+                BrandRulesPage.PAGE,
                 "own-rules.saved",
                 drafts.saveFileKind(new PackFileEdits.FileKindInput(
                         pageAddress.text("id"),
@@ -256,7 +257,7 @@ public class RuleSetDialogsBean {
         }
         try (InputStream content = file.getInputStream()) {
             return saveResultMessages.tell(
-                    RulesPage.PAGE,
+                    BrandRulesPage.PAGE,
                     "own-rules.imported",
                     drafts.importFile(content.readNBytes(RuleSetDraftService.FILE_BYTES_MAX + 1)));
         }

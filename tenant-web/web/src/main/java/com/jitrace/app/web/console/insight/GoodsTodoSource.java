@@ -23,7 +23,7 @@ class GoodsTodoSource implements TodoSource {
     private static final Duration REFUSALS_SHOWN_FOR = Duration.ofDays(7);
 
     private final GoodsListQueries goodsListQueries;
-    private final CustomersPage customers;
+    private final PartnerBrandsOverviewPage partnerBrandsOverviewPage;
     private final Navigation navigation;
     private final Clock clock;
     private final ConsolePageContext consolePageContext;
@@ -31,12 +31,12 @@ class GoodsTodoSource implements TodoSource {
     @Inject
     GoodsTodoSource(
             GoodsListQueries goodsListQueries,
-            CustomersPage customers,
+            PartnerBrandsOverviewPage partnerBrandsOverviewPage,
             Navigation navigation,
             Clock clock,
             ConsolePageContext consolePageContext) {
         this.goodsListQueries = goodsListQueries;
-        this.customers = customers;
+        this.partnerBrandsOverviewPage = partnerBrandsOverviewPage;
         this.navigation = navigation;
         this.clock = clock;
         this.consolePageContext = consolePageContext;
@@ -58,7 +58,7 @@ class GoodsTodoSource implements TodoSource {
                     "/console/goods.xhtml?state=late");
         }
         if (who.has(Role.SUPPLIER)) {
-            long refused = customers.answers().stream()
+            long refused = partnerBrandsOverviewPage.answers().stream()
                     .filter(one -> one.decision() != GateVerdictKind.ACCEPT
                             && clock.millis() - one.at() < REFUSALS_SHOWN_FOR.toMillis())
                     .mapToLong(GateFeedbackService.GateAnswer::parts)

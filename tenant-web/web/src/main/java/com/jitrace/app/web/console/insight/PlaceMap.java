@@ -22,7 +22,7 @@ public record PlaceMap(String viewBox, List<Spot> spots) {
     /** A region with the radii of its two circles; 0 draws none. */
     public record Spot(String name, double x, double y, double goods, double checks) {}
 
-    static PlaceMap of(List<NumbersPage.FigureLine> regions) {
+    static PlaceMap of(List<StatisticsPage.FigureLine> regions) {
         List<Spot> counts = regions.stream()
                 .limit(SPOTS_MAX)
                 .filter(line -> !line.key().isEmpty())

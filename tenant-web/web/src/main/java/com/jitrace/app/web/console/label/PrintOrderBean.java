@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.label;
 
 import com.jitrace.app.goods.label.LabelDesignService;
 import com.jitrace.app.goods.label.LabelFormat;
-import com.jitrace.app.goods.label.LabelProofService;
+import com.jitrace.app.goods.label.LabelPreviewService;
 import com.jitrace.app.goods.printing.PrintOrderService;
 import com.jitrace.app.goods.printing.PrintRequest;
 import com.jitrace.app.organisation.partner.PartnerLookup;
@@ -31,7 +31,7 @@ public class PrintOrderBean {
     private final Map<List<String>, LabelPreview> previews = new HashMap<>();
     private final PrintOrderService printOrderService;
     private final LabelDesignService labelDesignService;
-    private final LabelProofService labelProofService;
+    private final LabelPreviewService labelPreviewService;
     private final PrintMessages messages;
     private final ConsolePageContext consolePageContext;
 
@@ -39,12 +39,12 @@ public class PrintOrderBean {
     PrintOrderBean(
             PrintOrderService printOrderService,
             LabelDesignService labelDesignService,
-            LabelProofService labelProofService,
+            LabelPreviewService labelPreviewService,
             PrintMessages messages,
             ConsolePageContext consolePageContext) {
         this.printOrderService = printOrderService;
         this.labelDesignService = labelDesignService;
-        this.labelProofService = labelProofService;
+        this.labelPreviewService = labelPreviewService;
         this.messages = messages;
         this.consolePageContext = consolePageContext;
     }
@@ -73,7 +73,7 @@ public class PrintOrderBean {
                         .find(design)
                         .map(chosen -> LabelPreview.of(
                                 chosen,
-                                labelProofService.ofBatch(chosen, consolePageContext.parameter("batch"), lot),
+                                labelPreviewService.ofBatch(chosen, consolePageContext.parameter("batch"), lot),
                                 consolePageContext.text()))
                         .orElseGet(() -> LabelPreview.missing(consolePageContext.say("labels.design-unknown"))));
     }

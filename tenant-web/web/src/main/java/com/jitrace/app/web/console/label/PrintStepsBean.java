@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.label;
 
-import com.jitrace.app.goods.printing.PrintHandoverService;
+import com.jitrace.app.goods.printing.PrintFileDownloadService;
 import com.jitrace.app.goods.printing.PrintOrder;
-import com.jitrace.app.goods.printing.PrintReportService;
+import com.jitrace.app.goods.printing.PrintRunReportService;
 import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -24,21 +24,21 @@ public class PrintStepsBean {
     private String printed = "";
     private String wasted = "";
     private String confirmation = "";
-    private final PrintHandoverService printHandoverService;
-    private final PrintReportService printReportService;
+    private final PrintFileDownloadService printFileDownloadService;
+    private final PrintRunReportService printRunReportService;
     private final PrintOrderPage printOrderPage;
     private final PrintMessages messages;
     private final ConsolePageContext consolePageContext;
 
     @Inject
     PrintStepsBean(
-            PrintHandoverService printHandoverService,
-            PrintReportService printReportService,
+            PrintFileDownloadService printFileDownloadService,
+            PrintRunReportService printRunReportService,
             PrintOrderPage printOrderPage,
             PrintMessages messages,
             ConsolePageContext consolePageContext) {
-        this.printHandoverService = printHandoverService;
-        this.printReportService = printReportService;
+        this.printFileDownloadService = printFileDownloadService;
+        this.printRunReportService = printRunReportService;
         this.printOrderPage = printOrderPage;
         this.messages = messages;
         this.consolePageContext = consolePageContext;
@@ -55,7 +55,7 @@ public class PrintStepsBean {
     }
 
     public void download(String id) throws IOException {
-        Optional<JobService.Readable> file = messages.value(printHandoverService.download(id));
+        Optional<JobService.Readable> file = messages.value(printFileDownloadService.download(id));
         if (file.isPresent()) {
             FacesContext faces = FacesContext.getCurrentInstance();
             ExternalContext answer = faces.getExternalContext();
@@ -81,21 +81,21 @@ public class PrintStepsBean {
         ExternalContext answer = faces.getExternalContext();
         answer.setResponseContentType("application/zip");
         answer.setResponseHeader("Content-Disposition", "attachment; filename=\"labels.zip\"");
-        printHandoverService.downloadAll(id, answer.getResponseOutputStream());
+        printFileDownloadService.downloadAll(id, answer.getResponseOutputStream());
         faces.responseComplete();
     }
 
     public @Nullable String reopen(String id) {
-        return messages.tell(printHandoverService.reopen(id), "print.reopened");
+        return messages.tell(printFileDownloadService.reopen(id), "print.reopened");
     }
 
     public @Nullable String withdraw() {
-        return messages.tell(printHandoverService.withdraw(consolePageContext.parameter("id")), "print.withdrawn");
+        return messages.tell(printFileDownloadService.withdraw(consolePageContext.parameter("id")), "print.withdrawn");
     }
 
     public @Nullable String report() {
         return messages.tell(
-                printReportService.report(
+                printRunReportService.report(
                         consolePageContext.parameter("id"),
                         FormNumberParser.of(printed).orElse(0),
                         wasted.lines().toList()),
@@ -108,7 +108,7 @@ public class PrintStepsBean {
         if (order == null || !confirmation.equals(String.valueOf(order.wasted().count()))) {
             return consolePageContext.refuseAt("confirmation", consolePageContext.say("print.not-confirmed"));
         }
-        return messages.value(printReportService.accept(
+        return messages.value(printRunReportService.accept(
                         order.id(),
                         FormNumberParser.of(consolePageContext.parameter("seen-report"))
                                 .orElse(0)))

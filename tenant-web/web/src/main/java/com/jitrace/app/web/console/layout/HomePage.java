@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.layout;
 
-import com.jitrace.app.insight.stock.OrganisationWorkloadQueries;
+import com.jitrace.app.insight.stock.OrganisationUsageQueries;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.notification.Notification;
@@ -26,7 +26,7 @@ public class HomePage {
     private final OpenTodoList openTodoList;
     private @Nullable List<Notification> unseen;
     private @Nullable List<Todo> todo;
-    private final OrganisationWorkloadQueries organisationWorkloadQueries;
+    private final OrganisationUsageQueries organisationUsageQueries;
 
     @Inject
     HomePage(
@@ -34,8 +34,8 @@ public class HomePage {
             Notifications notifications,
             ConsolePageContext consolePageContext,
             OpenTodoList openTodoList,
-            OrganisationWorkloadQueries organisationWorkloadQueries) {
-        this.organisationWorkloadQueries = organisationWorkloadQueries;
+            OrganisationUsageQueries organisationUsageQueries) {
+        this.organisationUsageQueries = organisationUsageQueries;
         this.user = user;
         this.notifications = notifications;
         this.consolePageContext = consolePageContext;
@@ -50,7 +50,7 @@ public class HomePage {
 
     /** A brand, or a contract manufacturer. */
     public boolean isReleasing() {
-        return isBrand() || organisationWorkloadQueries.profile().releases();
+        return isBrand() || organisationUsageQueries.profile().releases();
     }
 
     public boolean isMovingGoods() {

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.layout;
 
-import com.jitrace.app.insight.stock.OrganisationWorkloadQueries;
+import com.jitrace.app.insight.stock.OrganisationUsageQueries;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.feature.Feature;
@@ -85,7 +85,7 @@ final class Menu {
     }
 
     /** Whether a page that is of use has a tab yet. Work for another brand is in that brand's database, so its pages always have one. */
-    private static boolean hasTab(String page, SignedInUser who, OrganisationWorkloadQueries.Profile trade) {
+    private static boolean hasTab(String page, SignedInUser who, OrganisationUsageQueries.Profile trade) {
         if (!isOfBrand(who)) {
             return true;
         }
@@ -108,7 +108,7 @@ final class Menu {
     }
 
     /** Whether the page is of use in this person's trade. One that is not can still be opened. */
-    private static boolean isOfUse(String page, SignedInUser who, OrganisationWorkloadQueries.Profile trade) {
+    private static boolean isOfUse(String page, SignedInUser who, OrganisationUsageQueries.Profile trade) {
         boolean brandOrShop =
                 who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER) || (trade.shop() && !who.has(Role.SUPPLIER));
         return switch (page) {
@@ -226,23 +226,23 @@ final class Menu {
         };
     }
 
-    static List<Section> of(SignedInUser who, OrganisationWorkloadQueries.Profile trade) {
+    static List<Section> of(SignedInUser who, OrganisationUsageQueries.Profile trade) {
         return at("", who, trade);
     }
 
     /** The menu around an open page, which always has its tab. */
-    static List<Section> at(String open, SignedInUser who, OrganisationWorkloadQueries.Profile trade) {
+    static List<Section> at(String open, SignedInUser who, OrganisationUsageQueries.Profile trade) {
         return sections(who, trade, page -> page.equals(open) || hasTab(page, who, trade));
     }
 
     /** The pages that this person can use and that have no tab. */
-    static List<Section> withoutTabs(SignedInUser who, OrganisationWorkloadQueries.Profile trade) {
+    static List<Section> withoutTabs(SignedInUser who, OrganisationUsageQueries.Profile trade) {
         return sections(who, trade, page -> !hasTab(page, who, trade));
     }
 
     /** Each page once. Settings come last; what is too much before them goes behind "More". */
     private static List<Section> sections(
-            SignedInUser who, OrganisationWorkloadQueries.Profile trade, Predicate<String> wanted) {
+            SignedInUser who, OrganisationUsageQueries.Profile trade, Predicate<String> wanted) {
         Set<String> placed = new HashSet<>();
         List<Section> all = new ArrayList<>();
         for (Section section : Stream.concat(
@@ -271,7 +271,7 @@ final class Menu {
     }
 
     /** The address of the page that this person sees first. */
-    static String start(SignedInUser who, OrganisationWorkloadQueries.Profile trade) {
+    static String start(SignedInUser who, OrganisationUsageQueries.Profile trade) {
         if (who.has(Role.BRAND_ADMIN) && !trade.forBrands() && !trade.used().contains(Feature.PRODUCTS)) {
             return address("start");
         }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.layout;
 
-import com.jitrace.app.consumer.report.ReportHandlingService;
+import com.jitrace.app.consumer.report.ProblemReportHandlingService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalService;
@@ -15,7 +15,7 @@ import java.util.List;
 @RequestScoped
 class OpenTodoList {
     private final ApprovalService approvalService;
-    private final ReportHandlingService reportHandlingService;
+    private final ProblemReportHandlingService problemReportHandlingService;
     private final Instance<TodoSource> waiting;
     private final ConsolePageContext consolePageContext;
     private final ApprovalWording approvalWording;
@@ -23,13 +23,13 @@ class OpenTodoList {
     @Inject
     OpenTodoList(
             ApprovalService approvalService,
-            ReportHandlingService reportHandlingService,
+            ProblemReportHandlingService problemReportHandlingService,
             Instance<TodoSource> waiting,
             ConsolePageContext consolePageContext,
             ApprovalWording approvalWording) {
         this.approvalWording = approvalWording;
         this.approvalService = approvalService;
-        this.reportHandlingService = reportHandlingService;
+        this.problemReportHandlingService = problemReportHandlingService;
         this.waiting = waiting;
         this.consolePageContext = consolePageContext;
     }
@@ -43,7 +43,7 @@ class OpenTodoList {
                         consolePageContext.say("home.decide", approvalWording.asked(request)),
                         "/console/tasks.xhtml")));
         boolean readsReports = who.has(Role.BRAND_USER) || who.has(Role.BRAND_ADMIN) || who.has(Role.OPERATOR);
-        long unread = readsReports ? reportHandlingService.waiting() : 0;
+        long unread = readsReports ? problemReportHandlingService.waiting() : 0;
         if (unread > 0) {
             all.add(new Todo(consolePageContext.say("home.reports", unread), "/console/reports.xhtml"));
         }

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.layout;
 
 import com.jitrace.app.channel.alert.AlertQueries;
-import com.jitrace.app.consumer.report.ReportHandlingService;
+import com.jitrace.app.consumer.report.ProblemReportHandlingService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.supply.quality.QualityNoticeViewService;
@@ -20,7 +20,7 @@ public class TaskBadge {
     private final AlertQueries alertQueries;
     private final ApprovalService approvalService;
     private final QualityNoticeViewService qualityNoticeViewService;
-    private final ReportHandlingService reportHandlingService;
+    private final ProblemReportHandlingService problemReportHandlingService;
 
     @Inject
     TaskBadge(
@@ -28,12 +28,12 @@ public class TaskBadge {
             AlertQueries alertQueries,
             ApprovalService approvalService,
             QualityNoticeViewService qualityNoticeViewService,
-            ReportHandlingService reportHandlingService) {
+            ProblemReportHandlingService problemReportHandlingService) {
         this.user = user;
         this.alertQueries = alertQueries;
         this.approvalService = approvalService;
         this.qualityNoticeViewService = qualityNoticeViewService;
-        this.reportHandlingService = reportHandlingService;
+        this.problemReportHandlingService = problemReportHandlingService;
     }
 
     public long count() {
@@ -41,7 +41,7 @@ public class TaskBadge {
             count = alertQueries.readOpenCount().pressing()
                     + approvalService.waitingFor(user.required()).size()
                     + qualityNoticeViewService.readOpenCount()
-                    + reportHandlingService.waiting();
+                    + problemReportHandlingService.waiting();
         }
         return count;
     }

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.layout;
 
 import com.jitrace.app.limit.NoFreeSlotException;
-import com.jitrace.app.organisation.session.FactorRequiredException;
+import com.jitrace.app.organisation.session.SecondFactorRequiredException;
 import com.jitrace.app.sync.chainstatus.ChainUnavailableException;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.faces.application.FacesMessage;
@@ -43,7 +43,7 @@ public class UnavailableExceptionHandlerFactory extends ExceptionHandlerFactory 
         return in(thrown, ChainUnavailableException.class)
                 .map(still -> shell().say("standstill.refused", shell().sentence(still.why())))
                 .or(() -> in(thrown, NoFreeSlotException.class).map(busy -> shell().say("server.busy")))
-                .or(() -> in(thrown, FactorRequiredException.class).map(due -> askForFactor()));
+                .or(() -> in(thrown, SecondFactorRequiredException.class).map(due -> askForFactor()));
     }
 
     /** The message gets a link that opens another tab, so the form keeps what was typed. */

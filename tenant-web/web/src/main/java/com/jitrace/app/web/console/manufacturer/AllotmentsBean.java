@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.manufacturer;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.supply.part.AllotmentService;
+import com.jitrace.app.supply.part.CodeAllotmentService;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class AllotmentsBean {
-    private final AllotmentService allotmentService;
+    private final CodeAllotmentService codeAllotmentService;
 
     private final CurrentUser user;
     private final ConsolePageContext consolePageContext;
@@ -28,8 +28,8 @@ public class AllotmentsBean {
     private boolean marks;
 
     @Inject
-    AllotmentsBean(AllotmentService allotmentService, CurrentUser user, ConsolePageContext consolePageContext) {
-        this.allotmentService = allotmentService;
+    AllotmentsBean(CodeAllotmentService codeAllotmentService, CurrentUser user, ConsolePageContext consolePageContext) {
+        this.codeAllotmentService = codeAllotmentService;
 
         this.user = user;
         this.consolePageContext = consolePageContext;
@@ -53,7 +53,7 @@ public class AllotmentsBean {
         return consolePageContext.parameter("grant").equals(supplier + product);
     }
 
-    public String sourcesOf(AllotmentService.Row row) {
+    public String sourcesOf(CodeAllotmentService.Row row) {
         return String.join(", ", row.sources());
     }
 
@@ -70,21 +70,21 @@ public class AllotmentsBean {
         return user.required().has(Role.BRAND_ADMIN);
     }
 
-    public List<AllotmentService.Row> allotments() {
-        return allotmentService.all();
+    public List<CodeAllotmentService.Row> allotments() {
+        return codeAllotmentService.all();
     }
 
     public @Nullable String grant() {
-        AllotmentService.Outcome outcome = allotmentService.grant(
+        CodeAllotmentService.Outcome outcome = codeAllotmentService.grant(
                 party,
                 part,
                 codes,
                 typedSources(),
                 Optional.of(marks).filter(ticked -> ticked || isChosen(party, part)));
-        if (outcome instanceof AllotmentService.NotGranted not) {
+        if (outcome instanceof CodeAllotmentService.NotGranted not) {
             return consolePageContext.refuse(consolePageContext.say(not.code(), not.argument()));
         }
-        AllotmentService.Granted granted = (AllotmentService.Granted) outcome;
+        CodeAllotmentService.Granted granted = (CodeAllotmentService.Granted) outcome;
         return consolePageContext.go("parts", "part.granted", granted.granted(), granted.drawn());
     }
 

@@ -5,7 +5,7 @@ import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.supply.assembly.AssemblyService;
-import com.jitrace.app.supply.assembly.MaterialService;
+import com.jitrace.app.supply.assembly.MaterialUnitService;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
 import com.jitrace.app.web.console.insight.DisplayNameLookup;
@@ -35,7 +35,7 @@ public class MaterialsPage {
     public record StockedLot(String id, String material, String lot, String amount, String expires, boolean expired) {}
 
     private final AssemblyService assemblyService;
-    private final MaterialService materialService;
+    private final MaterialUnitService materialUnitService;
     private final MovementResultMessages movementResultMessages;
     private final DisplayNameLookup displayNameLookup;
     private final ConsolePageContext consolePageContext;
@@ -44,13 +44,13 @@ public class MaterialsPage {
     @Inject
     MaterialsPage(
             AssemblyService assemblyService,
-            MaterialService materialService,
+            MaterialUnitService materialUnitService,
             MovementResultMessages movementResultMessages,
             DisplayNameLookup displayNameLookup,
             ConsolePageContext consolePageContext,
             Clock clock) {
         this.assemblyService = assemblyService;
-        this.materialService = materialService;
+        this.materialUnitService = materialUnitService;
         this.movementResultMessages = movementResultMessages;
         this.displayNameLookup = displayNameLookup;
         this.consolePageContext = consolePageContext;
@@ -76,8 +76,8 @@ public class MaterialsPage {
         return rows;
     }
 
-    public List<MaterialService.MeasuredMaterial> materials() {
-        return materialService.all();
+    public List<MaterialUnitService.MeasuredMaterial> materials() {
+        return materialUnitService.all();
     }
 
     public List<MaterialUnit> units() {
@@ -111,7 +111,7 @@ public class MaterialsPage {
     }
 
     public @Nullable String saveUnit() {
-        List<FieldFault> faults = materialService.setUnit(product, unit);
+        List<FieldFault> faults = materialUnitService.setUnit(product, unit);
         return faults.isEmpty()
                 ? consolePageContext.go("materials", "material.unit-saved")
                 : consolePageContext.refuseAt(

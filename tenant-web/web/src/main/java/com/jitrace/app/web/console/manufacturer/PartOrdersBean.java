@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.manufacturer;
 
-import com.jitrace.app.supply.part.AllotmentService;
+import com.jitrace.app.supply.part.CodeAllotmentService;
 import com.jitrace.app.supply.purchasing.PartOrder;
 import com.jitrace.app.supply.purchasing.PartOrderService;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -27,18 +27,18 @@ public class PartOrdersBean {
     private @Nullable List<PartOrder> rows;
 
     private final PartOrderService partOrderService;
-    private final AllotmentService allotmentService;
+    private final CodeAllotmentService codeAllotmentService;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
 
     @Inject
     PartOrdersBean(
             PartOrderService partOrderService,
-            AllotmentService allotmentService,
+            CodeAllotmentService codeAllotmentService,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext) {
         this.partOrderService = partOrderService;
-        this.allotmentService = allotmentService;
+        this.codeAllotmentService = codeAllotmentService;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
     }
@@ -55,8 +55,8 @@ public class PartOrdersBean {
     }
 
     public List<SelectItem> supplies() {
-        return allotmentService.all().stream()
-                .sorted(Comparator.comparing(AllotmentService.Row::part))
+        return codeAllotmentService.all().stream()
+                .sorted(Comparator.comparing(CodeAllotmentService.Row::part))
                 .map(one -> new SelectItem(
                         new PartOrder.Key(one.party(), one.product(), "").written(),
                         one.part() + " · " + one.supplier()))

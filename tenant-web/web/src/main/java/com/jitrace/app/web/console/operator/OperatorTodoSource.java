@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.operator;
 
-import com.jitrace.app.governance.ApplicationDecisionService;
+import com.jitrace.app.governance.BrandApplicationDecisionService;
 import com.jitrace.app.governance.PartnerInvitationService;
 import com.jitrace.app.governance.PartnerRequest;
 import com.jitrace.app.governance.UnsignedProposalService;
@@ -21,18 +21,18 @@ public class OperatorTodoSource implements TodoSource {
     private static final int LINES_MAX = 10;
 
     private final UnsignedProposalService unsignedProposalService;
-    private final ApplicationDecisionService applicationDecisionService;
+    private final BrandApplicationDecisionService brandApplicationDecisionService;
     private final PartnerInvitationService partnerInvitationService;
     private final ConsolePageContext consolePageContext;
 
     @Inject
     OperatorTodoSource(
             UnsignedProposalService unsignedProposalService,
-            ApplicationDecisionService applicationDecisionService,
+            BrandApplicationDecisionService brandApplicationDecisionService,
             PartnerInvitationService partnerInvitationService,
             ConsolePageContext consolePageContext) {
         this.unsignedProposalService = unsignedProposalService;
-        this.applicationDecisionService = applicationDecisionService;
+        this.brandApplicationDecisionService = brandApplicationDecisionService;
         this.partnerInvitationService = partnerInvitationService;
         this.consolePageContext = consolePageContext;
     }
@@ -55,7 +55,7 @@ public class OperatorTodoSource implements TodoSource {
     }
 
     private Stream<Todo> toJudge() {
-        return applicationDecisionService.open().stream()
+        return brandApplicationDecisionService.open().stream()
                 .map(one -> new Todo(
                         consolePageContext.say(
                                 one.provedAt() > 0 ? "waiting.application-proved" : "waiting.application",

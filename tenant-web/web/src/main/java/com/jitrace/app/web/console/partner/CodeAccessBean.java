@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.partner;
 
-import com.jitrace.app.governance.tier.CodeSharingService;
+import com.jitrace.app.governance.tier.PartnerCodeAccessService;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
@@ -13,24 +13,26 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class CodeAccessBean {
 
-    private final CodeSharingService codeSharingService;
+    private final PartnerCodeAccessService partnerCodeAccessService;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
 
     @Inject
     CodeAccessBean(
-            CodeSharingService codeSharingService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
-        this.codeSharingService = codeSharingService;
+            PartnerCodeAccessService partnerCodeAccessService,
+            PageAddress pageAddress,
+            ConsolePageContext consolePageContext) {
+        this.partnerCodeAccessService = partnerCodeAccessService;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
     }
 
     public @Nullable String share(String party) {
-        return tell(codeSharingService.ask(party).isPresent(), "code-access.asked");
+        return tell(partnerCodeAccessService.ask(party).isPresent(), "code-access.asked");
     }
 
     public @Nullable String stopSharing(String party) {
-        return tell(codeSharingService.stop(party), "partners.shown");
+        return tell(partnerCodeAccessService.stop(party), "partners.shown");
     }
 
     private @Nullable String tell(boolean known, String done) {

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.passport;
 
 import com.jitrace.app.extension.DeclaredPassport;
 import com.jitrace.app.passport.format.PassportImportFile;
-import com.jitrace.app.passport.reading.RegistryFileService;
+import com.jitrace.app.passport.reading.EuRegistryFileService;
 import com.jitrace.app.passport.writing.PassportService;
 import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class PassportImportBean {
     private final PassportService passportService;
-    private final RegistryFileService registryFileService;
+    private final EuRegistryFileService euRegistryFileService;
     private final SaveResultMessages saveResultMessages;
     private final ConsolePageContext consolePageContext;
     private String pack = "";
@@ -34,13 +34,13 @@ public class PassportImportBean {
     @Inject
     PassportImportBean(
             PassportService passportService,
-            RegistryFileService registryFileService,
+            EuRegistryFileService euRegistryFileService,
             SaveResultMessages saveResultMessages,
             ConsolePageContext consolePageContext,
             PassportsPage page) {
         this.page = page;
         this.passportService = passportService;
-        this.registryFileService = registryFileService;
+        this.euRegistryFileService = euRegistryFileService;
         this.saveResultMessages = saveResultMessages;
         this.consolePageContext = consolePageContext;
     }
@@ -57,7 +57,7 @@ public class PassportImportBean {
     }
 
     public boolean hasHttps() {
-        return registryFileService.hasHttps();
+        return euRegistryFileService.hasHttps();
     }
 
     public @Nullable String template() throws IOException {
@@ -70,10 +70,10 @@ public class PassportImportBean {
     }
 
     public @Nullable String register() throws IOException {
-        return switch (registryFileService.make(
+        return switch (euRegistryFileService.make(
                 subjects.lines().filter(line -> !line.isBlank()).toList())) {
-            case RegistryFileService.NoRegistryFile none -> saveResultMessages.refuse(none.faults());
-            case RegistryFileService.RegistryFile made ->
+            case EuRegistryFileService.NoRegistryFile none -> saveResultMessages.refuse(none.faults());
+            case EuRegistryFileService.RegistryFile made ->
                 download(
                         "passport-registry.json",
                         "application/json",

@@ -14,12 +14,12 @@ public class CustomerWarningBean {
     private String words = "";
     private @Nullable Boolean shown;
     private final QualityNoticePage page;
-    private final NoticeHandlingBean handling;
+    private final QualityNoticeHandlingBean handling;
     private final CustomerWarningService customerWarningService;
 
     @Inject
     CustomerWarningBean(
-            QualityNoticePage page, NoticeHandlingBean handling, CustomerWarningService customerWarningService) {
+            QualityNoticePage page, QualityNoticeHandlingBean handling, CustomerWarningService customerWarningService) {
         this.page = page;
         this.handling = handling;
         this.customerWarningService = customerWarningService;

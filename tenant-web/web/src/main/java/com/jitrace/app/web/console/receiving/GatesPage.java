@@ -4,7 +4,7 @@ import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.insight.stock.ProductListQueries;
-import com.jitrace.app.supply.gate.GateRequest;
+import com.jitrace.app.supply.gate.GateSettingsInput;
 import com.jitrace.app.supply.gate.SamplingPlan;
 import com.jitrace.app.supply.receiving.ReceivingGateService;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -86,7 +86,7 @@ public class GatesPage {
                                                     consolePageContext.text().language()))
                                     .collect(Collectors.joining("; "))));
         }
-        ReceivingGateService.Opening opening = receivingGateService.open(new GateRequest(
+        ReceivingGateService.Opening opening = receivingGateService.open(new GateSettingsInput(
                 name,
                 regions.isEmpty() ? region.trim() : regions.getFirst(),
                 site,

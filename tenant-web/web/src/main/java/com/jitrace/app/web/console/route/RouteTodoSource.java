@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.route;
 
-import com.jitrace.app.exchange.epcis.capture.OpenEventService;
-import com.jitrace.app.exchange.route.order.OrderPackingService;
-import com.jitrace.app.insight.stock.OrganisationWorkloadQueries;
+import com.jitrace.app.exchange.epcis.capture.PendingEpcisEventService;
+import com.jitrace.app.exchange.route.order.ShopOrderPackingService;
+import com.jitrace.app.insight.stock.OrganisationUsageQueries;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
@@ -16,23 +16,23 @@ import java.util.List;
 /** Lists failing routes, documents that need a person, and orders to pack on the home page. */
 @Dependent
 class RouteTodoSource implements TodoSource {
-    private final RoutesPage routes;
-    private final OrderPackingService orderPackingService;
-    private final OrganisationWorkloadQueries organisationWorkloadQueries;
+    private final IntegrationRoutesPage integrationRoutesPage;
+    private final ShopOrderPackingService shopOrderPackingService;
+    private final OrganisationUsageQueries organisationUsageQueries;
     private final ConsolePageContext consolePageContext;
-    private final OpenEventService openEventService;
+    private final PendingEpcisEventService pendingEpcisEventService;
 
     @Inject
     RouteTodoSource(
-            RoutesPage routes,
-            OrderPackingService orderPackingService,
-            OrganisationWorkloadQueries organisationWorkloadQueries,
+            IntegrationRoutesPage integrationRoutesPage,
+            ShopOrderPackingService shopOrderPackingService,
+            OrganisationUsageQueries organisationUsageQueries,
             ConsolePageContext consolePageContext,
-            OpenEventService openEventService) {
-        this.openEventService = openEventService;
-        this.routes = routes;
-        this.orderPackingService = orderPackingService;
-        this.organisationWorkloadQueries = organisationWorkloadQueries;
+            PendingEpcisEventService pendingEpcisEventService) {
+        this.pendingEpcisEventService = pendingEpcisEventService;
+        this.integrationRoutesPage = integrationRoutesPage;
+        this.shopOrderPackingService = shopOrderPackingService;
+        this.organisationUsageQueries = organisationUsageQueries;
         this.consolePageContext = consolePageContext;
     }
 
@@ -40,25 +40,26 @@ class RouteTodoSource implements TodoSource {
     public List<Todo> forPerson(SignedInUser who) {
         List<Todo> all = new ArrayList<>();
         if (PageAccess.allows("/console/routes.xhtml", who)) {
-            routes.routes().stream()
-                    .filter(route -> routes.stateOf(route).equals("bad"))
+            integrationRoutesPage.routes().stream()
+                    .filter(route -> integrationRoutesPage.stateOf(route).equals("bad"))
                     .forEach(route -> all.add(new Todo(
                             consolePageContext.say("notice.exchange.failed", route.name()),
                             "/console/routes.xhtml?id=" + route.id(),
                             true)));
-            routes.routes().stream()
-                    .filter(route -> routes.failedOf(route) > 0)
+            integrationRoutesPage.routes().stream()
+                    .filter(route -> integrationRoutesPage.failedOf(route) > 0)
                     .forEach(route -> all.add(new Todo(
-                            consolePageContext.say("routes.failed-documents", route.name(), routes.failedOf(route)),
+                            consolePageContext.say(
+                                    "routes.failed-documents", route.name(), integrationRoutesPage.failedOf(route)),
                             "/console/routes.xhtml?tab=failed&id=" + route.id())));
         }
-        long documents = PageAccess.allows("/console/captures.xhtml", who) ? openEventService.countTasks() : 0;
+        long documents = PageAccess.allows("/console/captures.xhtml", who) ? pendingEpcisEventService.countTasks() : 0;
         if (documents > 0) {
             all.add(new Todo(consolePageContext.say("captures.task", documents), "/console/captures.xhtml", true));
         }
         long open = PageAccess.allows("/console/orders.xhtml", who)
-                        && organisationWorkloadQueries.profile().orders()
-                ? orderPackingService.countOpen()
+                        && organisationUsageQueries.profile().orders()
+                ? shopOrderPackingService.countOpen()
                 : 0;
         if (open > 0) {
             all.add(new Todo(consolePageContext.say("orders.waiting", open), "/console/orders.xhtml"));

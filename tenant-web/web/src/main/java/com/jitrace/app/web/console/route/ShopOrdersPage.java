@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.route;
 
-import com.jitrace.app.exchange.route.order.OrderPackingService;
 import com.jitrace.app.exchange.route.order.ShopOrder;
+import com.jitrace.app.exchange.route.order.ShopOrderPackingService;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.listing.ListRows;
@@ -23,18 +23,18 @@ public class ShopOrdersPage {
     private String codes = "";
     private String region = "";
     private @Nullable List<ShopOrder> chosen;
-    private final OrderPackingService orderPackingService;
+    private final ShopOrderPackingService shopOrderPackingService;
     private final PageWarnings warnings;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
 
     @Inject
     ShopOrdersPage(
-            OrderPackingService orderPackingService,
+            ShopOrderPackingService shopOrderPackingService,
             PageWarnings warnings,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext) {
-        this.orderPackingService = orderPackingService;
+        this.shopOrderPackingService = shopOrderPackingService;
         this.warnings = warnings;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
@@ -42,13 +42,14 @@ public class ShopOrdersPage {
 
     public RowSource<ShopOrder> orders() {
         return query -> pageAddress.text("id").isEmpty()
-                ? orderPackingService.page(!pageAddress.text("tab").equals("packed"), query)
+                ? shopOrderPackingService.page(!pageAddress.text("tab").equals("packed"), query)
                 : ListRows.of(chosen(), query);
     }
 
     private List<ShopOrder> chosen() {
         if (chosen == null) {
-            chosen = orderPackingService.find(pageAddress.text("id")).stream().toList();
+            chosen = shopOrderPackingService.find(pageAddress.text("id")).stream()
+                    .toList();
         }
         return chosen;
     }
@@ -68,15 +69,15 @@ public class ShopOrdersPage {
     }
 
     public @Nullable String pack() {
-        return switch (orderPackingService.pack(pageAddress.text("id"), GoodsSelection.Codes.of(codes), region)) {
-            case OrderPackingService.Packed packed -> {
+        return switch (shopOrderPackingService.pack(pageAddress.text("id"), GoodsSelection.Codes.of(codes), region)) {
+            case ShopOrderPackingService.Packed packed -> {
                 warnings.keep(packed.sale().findings().stream()
                         .map(finding ->
                                 finding.text().in(consolePageContext.text().language()))
                         .toList());
                 yield consolePageContext.go("orders", "orders.packed");
             }
-            case OrderPackingService.NotPacked not -> {
+            case ShopOrderPackingService.NotPacked not -> {
                 not.faults()
                         .forEach(fault -> consolePageContext.refuseAt(
                                 fault.code().equals("routes.form.region") ? "region" : "codes",
@@ -88,7 +89,8 @@ public class ShopOrdersPage {
 
     public String dismiss() {
         return consolePageContext.go(
-                "orders", orderPackingService.dismiss(pageAddress.text("id")) ? "orders.dismissed" : "orders.not-open");
+                "orders",
+                shopOrderPackingService.dismiss(pageAddress.text("id")) ? "orders.dismissed" : "orders.not-open");
     }
 
     public String getCodes() {

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.seal;
 
-import com.jitrace.app.consumer.hiddencode.SealService;
+import com.jitrace.app.consumer.hiddencode.SealSettingService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -15,22 +15,25 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class SealSettingBean {
 
-    private final SealService seals;
+    private final SealSettingService sealSettingService;
     private final CurrentUser user;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
 
     @Inject
     SealSettingBean(
-            SealService seals, CurrentUser user, PageAddress pageAddress, ConsolePageContext consolePageContext) {
-        this.seals = seals;
+            SealSettingService sealSettingService,
+            CurrentUser user,
+            PageAddress pageAddress,
+            ConsolePageContext consolePageContext) {
+        this.sealSettingService = sealSettingService;
         this.user = user;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
     }
 
     public boolean isWatched() {
-        return seals.isWatched(pageAddress.text("id"));
+        return sealSettingService.isWatched(pageAddress.text("id"));
     }
 
     public boolean isChangeable() {
@@ -38,7 +41,7 @@ public class SealSettingBean {
     }
 
     public @Nullable String set(boolean watched) {
-        return seals.setWatched(pageAddress.text("id"), watched)
+        return sealSettingService.setWatched(pageAddress.text("id"), watched)
                 ? consolePageContext.go(
                         "product?id=" + pageAddress.encoded(pageAddress.text("id")), watched ? "seal.on" : "seal.off")
                 : consolePageContext.refuse(consolePageContext.say("order.unknown-product"));

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.seal;
 
 import com.jitrace.app.channel.casework.CodeCheckViewService;
-import com.jitrace.app.consumer.hiddencode.SealService;
+import com.jitrace.app.consumer.hiddencode.SealSettingService;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class UnsealingBean {
 
-    private final SealService seals;
+    private final SealSettingService sealSettingService;
     private final CodeCheckViewService codeCheckViewService;
     private final CurrentUser user;
     private final PageAddress pageAddress;
@@ -28,12 +28,12 @@ public class UnsealingBean {
 
     @Inject
     UnsealingBean(
-            SealService seals,
+            SealSettingService sealSettingService,
             CodeCheckViewService codeCheckViewService,
             CurrentUser user,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext) {
-        this.seals = seals;
+        this.sealSettingService = sealSettingService;
         this.codeCheckViewService = codeCheckViewService;
         this.user = user;
         this.pageAddress = pageAddress;
@@ -43,7 +43,7 @@ public class UnsealingBean {
     /** "" unless it is an opened item of the user's brand. */
     public String sentence() {
         if (sentence == null) {
-            sentence = item().flatMap(item -> seals.findOpened(item.ref(), item.first()))
+            sentence = item().flatMap(item -> sealSettingService.findOpened(item.ref(), item.first()))
                     .flatMap(verdict -> new VerdictWording(verdict, consolePageContext.text()).opened())
                     .orElse("");
         }
@@ -55,7 +55,8 @@ public class UnsealingBean {
     }
 
     public @Nullable String withdraw() {
-        return item().filter(item -> seals.withdraw(item.ref(), item.first())).isPresent()
+        return item().filter(item -> sealSettingService.withdraw(item.ref(), item.first()))
+                        .isPresent()
                 ? consolePageContext.go("item?code=" + pageAddress.encoded(pageAddress.text("code")), "seal.withdrawn")
                 : consolePageContext.refuse(consolePageContext.say("seal.not-opened"));
     }

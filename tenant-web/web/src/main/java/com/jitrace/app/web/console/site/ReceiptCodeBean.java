@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.site;
 import com.google.zxing.WriterException;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
-import com.jitrace.app.consumer.ownership.ReceiptCodeService;
+import com.jitrace.app.consumer.ownership.PurchaseReceiptCodeService;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.QrPicture;
 import jakarta.enterprise.context.RequestScoped;
@@ -16,15 +16,15 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class ReceiptCodeBean {
-    private final ReceiptCodeService receiptCodeService;
+    private final PurchaseReceiptCodeService purchaseReceiptCodeService;
     private final ConsolePageContext consolePageContext;
     private String code = "";
     private String hiddenCode = "";
     private List<QrPicture> pictures = List.of();
 
     @Inject
-    ReceiptCodeBean(ReceiptCodeService receiptCodeService, ConsolePageContext consolePageContext) {
-        this.receiptCodeService = receiptCodeService;
+    ReceiptCodeBean(PurchaseReceiptCodeService purchaseReceiptCodeService, ConsolePageContext consolePageContext) {
+        this.purchaseReceiptCodeService = purchaseReceiptCodeService;
         this.consolePageContext = consolePageContext;
     }
 
@@ -32,10 +32,10 @@ public class ReceiptCodeBean {
     public void issue() throws WriterException {
         String scanned = code;
         code = "";
-        switch (receiptCodeService.issue(scanned, hiddenCode)) {
-            case OwnerRequestResult.Granted<ReceiptCodeService.ReceiptCode> issued ->
+        switch (purchaseReceiptCodeService.issue(scanned, hiddenCode)) {
+            case OwnerRequestResult.Granted<PurchaseReceiptCodeService.ReceiptCode> issued ->
                 pictures = List.of(QrPicture.of(issued.value().url().reveal()));
-            case OwnerRequestResult.Refused<ReceiptCodeService.ReceiptCode> refused -> {
+            case OwnerRequestResult.Refused<PurchaseReceiptCodeService.ReceiptCode> refused -> {
                 consolePageContext.refuse(consolePageContext.say("m.refused." + refused.reason()));
                 if (refused.reason() == OwnerRefusal.HIDDEN_CODE_NEEDED
                         || refused.reason() == OwnerRefusal.HIDDEN_CODE) {

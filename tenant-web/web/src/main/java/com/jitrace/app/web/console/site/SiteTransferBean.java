@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.site;
 
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.SiteTransferCommand;
-import com.jitrace.app.goods.recording.LastPlaceService;
+import com.jitrace.app.goods.recording.LastUserPlaceService;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class SiteTransferBean {
     private final MovementService movementService;
-    private final LastPlaceService lastPlaceService;
+    private final LastUserPlaceService lastUserPlaceService;
     private final MovementResultMessages movementResultMessages;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
@@ -28,19 +28,19 @@ public class SiteTransferBean {
     @Inject
     SiteTransferBean(
             MovementService movementService,
-            LastPlaceService lastPlaceService,
+            LastUserPlaceService lastUserPlaceService,
             MovementResultMessages movementResultMessages,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext) {
         this.movementService = movementService;
-        this.lastPlaceService = lastPlaceService;
+        this.lastUserPlaceService = lastUserPlaceService;
         this.movementResultMessages = movementResultMessages;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
     }
 
     public @Nullable String transfer() {
-        Optional<PlaceInput> to = lastPlaceService.ofSite(pageAddress.text("id"));
+        Optional<PlaceInput> to = lastUserPlaceService.ofSite(pageAddress.text("id"));
         return to.isEmpty()
                 ? consolePageContext.refuse(consolePageContext.say("sites.unknown"))
                 : movementResultMessages.tell(

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class PackPartsBean {
-    private final DrawnRangeBean parts;
+    private final SupplierCodeRangeBean parts;
     private final PartPackingService partPackingService;
     private final MovementResultMessages movementResultMessages;
     private final ConsolePageContext consolePageContext;
@@ -22,7 +22,7 @@ public class PackPartsBean {
 
     @Inject
     PackPartsBean(
-            DrawnRangeBean parts,
+            SupplierCodeRangeBean parts,
             PartPackingService partPackingService,
             MovementResultMessages movementResultMessages,
             ConsolePageContext consolePageContext) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class ShipPartsBean {
-    private final DrawnRangeBean parts;
+    private final SupplierCodeRangeBean parts;
     private final GoodsChoices choices;
     private final MovementService movementService;
     private final MovementResultMessages movementResultMessages;
@@ -28,7 +28,7 @@ public class ShipPartsBean {
 
     @Inject
     ShipPartsBean(
-            DrawnRangeBean parts,
+            SupplierCodeRangeBean parts,
             GoodsChoices choices,
             MovementService movementService,
             MovementResultMessages movementResultMessages,

@@ -6,7 +6,7 @@ import com.jitrace.app.supply.purchasing.PartOrder;
 import com.jitrace.app.supply.purchasing.PartOrderService;
 import com.jitrace.app.supply.purchasing.PartReturnService;
 import com.jitrace.app.supply.purchasing.SupplierRatingQueries;
-import com.jitrace.app.supply.quality.ClaimAnswerService;
+import com.jitrace.app.supply.quality.QualityClaimAnswerService;
 import com.jitrace.app.supply.quality.QualityClaimView;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
@@ -22,7 +22,7 @@ class SupplierTodoSource implements TodoSource {
     private static final String DELIVERIES = "/console/deliveries.xhtml";
 
     private final PartOrderService partOrderService;
-    private final ClaimAnswerService claimAnswerService;
+    private final QualityClaimAnswerService qualityClaimAnswerService;
     private final ReturnedPartsBean returns;
     private final SupplierRatingQueries supplierRatingQueries;
     private final ConsolePageContext consolePageContext;
@@ -30,12 +30,12 @@ class SupplierTodoSource implements TodoSource {
     @Inject
     SupplierTodoSource(
             PartOrderService partOrderService,
-            ClaimAnswerService claimAnswerService,
+            QualityClaimAnswerService qualityClaimAnswerService,
             ReturnedPartsBean returns,
             SupplierRatingQueries supplierRatingQueries,
             ConsolePageContext consolePageContext) {
         this.partOrderService = partOrderService;
-        this.claimAnswerService = claimAnswerService;
+        this.qualityClaimAnswerService = qualityClaimAnswerService;
         this.returns = returns;
         this.supplierRatingQueries = supplierRatingQueries;
         this.consolePageContext = consolePageContext;
@@ -45,7 +45,7 @@ class SupplierTodoSource implements TodoSource {
     public List<Todo> forPerson(SignedInUser who) {
         List<Todo> all = new ArrayList<>();
         if (who.has(Role.SUPPLIER) || who.has(Role.BRAND_ADMIN) || who.has(Role.DISTRIBUTOR)) {
-            claimAnswerService.all().stream()
+            qualityClaimAnswerService.all().stream()
                     .filter(QualityClaimView::awaitsAnswer)
                     .forEach(claim -> all.add(new Todo(
                             consolePageContext.say(

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.supplier;
 
-import com.jitrace.app.supply.link.SupplyListService;
 import com.jitrace.app.supply.link.SupplyShipment;
+import com.jitrace.app.supply.link.SupplyShipmentListService;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -13,19 +13,19 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class SupplyList {
-    private @Nullable List<SupplyListService.ListedSupply> unfinished;
-    private final SupplyListService supplyListService;
+    private @Nullable List<SupplyShipmentListService.ListedSupply> unfinished;
+    private final SupplyShipmentListService supplyShipmentListService;
     private final ConsolePageContext consolePageContext;
 
     @Inject
-    SupplyList(SupplyListService supplyListService, ConsolePageContext consolePageContext) {
-        this.supplyListService = supplyListService;
+    SupplyList(SupplyShipmentListService supplyShipmentListService, ConsolePageContext consolePageContext) {
+        this.supplyShipmentListService = supplyShipmentListService;
         this.consolePageContext = consolePageContext;
     }
 
-    public List<SupplyListService.ListedSupply> unfinished() {
+    public List<SupplyShipmentListService.ListedSupply> unfinished() {
         if (unfinished == null) {
-            unfinished = supplyListService.list(0).stream()
+            unfinished = supplyShipmentListService.list(0).stream()
                     .filter(one -> one.shipment().getStage() != SupplyShipment.SupplyStage.SHIPPED)
                     .toList();
         }

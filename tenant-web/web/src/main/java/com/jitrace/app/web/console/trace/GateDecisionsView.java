@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.trace;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.supply.assembly.FinalCheckService;
+import com.jitrace.app.supply.assembly.FinalInspectionService;
 import com.jitrace.app.supply.decision.GateVerdictKind;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.hold.StandardHoldReasons;
@@ -28,7 +28,7 @@ public class GateDecisionsView {
 
     private final DecidedScanQueries decidedScanQueries;
     private final PartHoldService partHoldService;
-    private final FinalCheckService finalCheckService;
+    private final FinalInspectionService finalInspectionService;
     private final CurrentUser user;
     private final ConsolePageContext consolePageContext;
 
@@ -36,12 +36,12 @@ public class GateDecisionsView {
     GateDecisionsView(
             DecidedScanQueries decidedScanQueries,
             PartHoldService partHoldService,
-            FinalCheckService finalCheckService,
+            FinalInspectionService finalInspectionService,
             CurrentUser user,
             ConsolePageContext consolePageContext) {
         this.decidedScanQueries = decidedScanQueries;
         this.partHoldService = partHoldService;
-        this.finalCheckService = finalCheckService;
+        this.finalInspectionService = finalInspectionService;
         this.user = user;
         this.consolePageContext = consolePageContext;
     }
@@ -69,7 +69,7 @@ public class GateDecisionsView {
                         hold.liftedWords()));
             }
         }
-        finalCheckService
+        finalInspectionService
                 .steps(ref, index)
                 .forEach(step -> lines.add(new Line(
                         step.at(),

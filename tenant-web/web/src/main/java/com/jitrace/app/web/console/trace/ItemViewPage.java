@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.trace;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.ScannedLabelText;
-import com.jitrace.app.goods.custody.HeldGoodsService;
+import com.jitrace.app.goods.custody.GoodsInCustodyService;
 import com.jitrace.app.goods.custody.VisibleItem;
 import com.jitrace.app.goods.custody.VisibleItemService;
 import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
@@ -38,7 +38,7 @@ public class ItemViewPage {
     private static final Pattern NAME = Pattern.compile("([0-9A-Z]{5})/([0-9]{1,8})");
 
     private final VisibleItemService visibleItemService;
-    private final HeldGoodsService heldGoodsService;
+    private final GoodsInCustodyService goodsInCustodyService;
     private final DisplayTexts displayTexts;
     private final ConsolePageContext consolePageContext;
 
@@ -62,17 +62,17 @@ public class ItemViewPage {
     private @Nullable Optional<VisibleItem> item;
     private @Nullable Optional<TraceOrigin.Stretch> located;
     private @Nullable List<Step> journey;
-    private @Nullable Optional<HeldGoodsService.UnitView> unit;
+    private @Nullable Optional<GoodsInCustodyService.UnitView> unit;
 
     @Inject
     @SuppressWarnings("NullAway.Init")
     ItemViewPage(
             VisibleItemService visibleItemService,
-            HeldGoodsService heldGoodsService,
+            GoodsInCustodyService goodsInCustodyService,
             DisplayTexts displayTexts,
             ConsolePageContext consolePageContext) {
         this.visibleItemService = visibleItemService;
-        this.heldGoodsService = heldGoodsService;
+        this.goodsInCustodyService = goodsInCustodyService;
         this.displayTexts = displayTexts;
         this.consolePageContext = consolePageContext;
     }
@@ -89,9 +89,9 @@ public class ItemViewPage {
         return item;
     }
 
-    private Optional<HeldGoodsService.UnitView> unit() {
+    private Optional<GoodsInCustodyService.UnitView> unit() {
         if (unit == null) {
-            unit = heldGoodsService.unit(code);
+            unit = goodsInCustodyService.unit(code);
         }
         return unit;
     }
@@ -147,11 +147,11 @@ public class ItemViewPage {
     }
 
     public String sscc() {
-        return unit().map(HeldGoodsService.UnitView::sscc).orElse("");
+        return unit().map(GoodsInCustodyService.UnitView::sscc).orElse("");
     }
 
     public int count() {
-        return unit().map(HeldGoodsService.UnitView::count).orElse(0);
+        return unit().map(GoodsInCustodyService.UnitView::count).orElse(0);
     }
 
     /** Batch and index of the item; the typed code does not tell them. */
@@ -177,9 +177,9 @@ public class ItemViewPage {
 
     /** The SSCC of the unit that contains it, or the unit's id. */
     public String inUnitLabel() {
-        return heldGoodsService
+        return goodsInCustodyService
                 .unit(inUnit())
-                .map(HeldGoodsService.UnitView::sscc)
+                .map(GoodsInCustodyService.UnitView::sscc)
                 .filter(sscc -> !sscc.isEmpty())
                 .orElse(inUnit());
     }

@@ -1,13 +1,13 @@
 package com.jitrace.app.web.console.trace;
 
+import com.jitrace.app.consumer.report.ProblemReportHandlingService;
 import com.jitrace.app.consumer.report.ReportFilter;
-import com.jitrace.app.consumer.report.ReportHandlingService;
 import com.jitrace.app.consumer.report.ReportStatus;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.delivery.DeliverySettlementService;
+import com.jitrace.app.goods.delivery.DiscrepancySettlementService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -29,21 +29,21 @@ public class ItemWarningsView {
     public record Said(String words, String address) {}
 
     private final VerdictService verdictService;
-    private final ReportHandlingService reportHandlingService;
-    private final DeliverySettlementService deliverySettlementService;
+    private final ProblemReportHandlingService problemReportHandlingService;
+    private final DiscrepancySettlementService discrepancySettlementService;
     private final CurrentUser user;
     private final ConsolePageContext consolePageContext;
 
     @Inject
     ItemWarningsView(
             VerdictService verdictService,
-            ReportHandlingService reportHandlingService,
-            DeliverySettlementService deliverySettlementService,
+            ProblemReportHandlingService problemReportHandlingService,
+            DiscrepancySettlementService discrepancySettlementService,
             CurrentUser user,
             ConsolePageContext consolePageContext) {
         this.verdictService = verdictService;
-        this.reportHandlingService = reportHandlingService;
-        this.deliverySettlementService = deliverySettlementService;
+        this.problemReportHandlingService = problemReportHandlingService;
+        this.discrepancySettlementService = discrepancySettlementService;
         this.user = user;
         this.consolePageContext = consolePageContext;
     }
@@ -53,7 +53,7 @@ public class ItemWarningsView {
         if (recalled) {
             code.ifPresent(known -> all.add(recall(known)));
         }
-        deliverySettlementService.newest().stream()
+        discrepancySettlementService.newest().stream()
                 .filter(line -> line.state().isOpen()
                         && line.ref().equals(ref)
                         && line.first() <= index
@@ -77,7 +77,7 @@ public class ItemWarningsView {
         boolean reads = user.required().has(Role.BRAND_ADMIN) || user.required().has(Role.BRAND_USER);
         return !reads
                 ? List.of()
-                : reportHandlingService.all(new ReportFilter("", "", "", code.value()), 0).stream()
+                : problemReportHandlingService.all(new ReportFilter("", "", "", code.value()), 0).stream()
                         .filter(report -> report.status() != ReportStatus.CLOSED
                                 && report.subject().serial().equals(code.value()))
                         .map(report -> new Said(

@@ -56,7 +56,7 @@ public class TownsServlet extends HttpServlet {
     }
 
     private static String column(List<NearestTownFinder.Town> towns, ToDoubleFunction<NearestTownFinder.Town> degrees) {
-        return RegionCellsServlet.differences(towns.stream()
+        return RegionPositionsServlet.differences(towns.stream()
                 .map(town -> (int) Math.round(degrees.applyAsDouble(town) * PARTS_PER_DEGREE))
                 .toList());
     }

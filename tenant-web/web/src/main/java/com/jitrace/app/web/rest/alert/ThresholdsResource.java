@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.alert;
 
+import com.jitrace.app.channel.detection.AlertThresholdService;
 import com.jitrace.app.channel.detection.ThresholdDryRun;
-import com.jitrace.app.channel.detection.ThresholdService;
 import com.jitrace.app.consumer.scananalysis.AlertThresholds;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -89,13 +89,13 @@ public class ThresholdsResource {
             @Schema(description = "ALERT, AMBER or RED") String level) {}
 
     @Inject
-    private ThresholdService thresholdService;
+    private AlertThresholdService alertThresholdService;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     @Operation(operationId = "getThresholds", summary = "Read the thresholds of alerts")
     public ThresholdValues read() {
-        return ThresholdValues.of(thresholdService.read());
+        return ThresholdValues.of(alertThresholdService.read());
     }
 
     @POST
@@ -105,7 +105,7 @@ public class ThresholdsResource {
             1,000 items and 1 to 80 percent. A change applies to each code from its next check.\
             """)
     public ThresholdValues save(ThresholdValues values) {
-        thresholdService.save(values.valid());
+        alertThresholdService.save(values.valid());
         return values;
     }
 
@@ -114,7 +114,7 @@ public class ThresholdsResource {
     @Consumes("application/json")
     @Operation(operationId = "tryThresholds", summary = "Try thresholds on the brand's own checks")
     public ThresholdTrial dryRun(ThresholdValues values) {
-        ThresholdDryRun run = thresholdService.dryRun(values.valid());
+        ThresholdDryRun run = alertThresholdService.dryRun(values.valid());
         return new ThresholdTrial(
                 run.items(),
                 run.checkedItems(),

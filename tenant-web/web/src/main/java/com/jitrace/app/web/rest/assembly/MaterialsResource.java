@@ -4,7 +4,7 @@ import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.supply.assembly.MaterialService;
+import com.jitrace.app.supply.assembly.MaterialUnitService;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.web.rest.ListResponse;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
@@ -31,13 +31,13 @@ public class MaterialsResource {
             @Schema(description = "The product's id") String product, MaterialUnit unit) {}
 
     @Inject
-    private MaterialService materialService;
+    private MaterialUnitService materialUnitService;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     @Operation(operationId = "listMaterials", summary = "List materials and their units")
     public List<UnitOfMaterial> all() {
-        return materialService.all().stream()
+        return materialUnitService.all().stream()
                 .map(one -> new UnitOfMaterial(one.product(), one.unit()))
                 .toList();
     }
@@ -51,7 +51,7 @@ public class MaterialsResource {
             description = "Before it has a lot or is on a bill.")
     @APIResponse(responseCode = "204", description = "Stored")
     public Response set(UnitOfMaterial request) {
-        List<FieldFault> faults = materialService.setUnit(request.product(), request.unit());
+        List<FieldFault> faults = materialUnitService.setUnit(request.product(), request.unit());
         return faults.isEmpty() ? Response.noContent().build() : ListResponse.refused(faults);
     }
 }

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest.cases;
 
 import com.jitrace.app.channel.casework.CaseTimelineEntry;
+import com.jitrace.app.channel.question.CaseQuestionAnswerService;
 import com.jitrace.app.channel.question.PartnerCaseQuestion;
-import com.jitrace.app.channel.question.QuestionAnswerService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.rest.PageParameters;
@@ -69,7 +69,7 @@ public class BrandQuestionsResource {
             String words) {}
 
     @Inject
-    private QuestionAnswerService questionAnswerService;
+    private CaseQuestionAnswerService caseQuestionAnswerService;
 
     @GET
     @Operation(
@@ -78,7 +78,7 @@ public class BrandQuestionsResource {
             description = "The open ones first; 20 in an answer.")
     @APIResponseSchema(value = ReceivedQuestion[].class, responseCode = "200")
     public Response all(@BeanParam PageParameters slice) {
-        return slice.list(QuestionAnswerService.ROWS_MAX, questionAnswerService::all, ReceivedQuestion::of);
+        return slice.list(CaseQuestionAnswerService.ROWS_MAX, caseQuestionAnswerService::all, ReceivedQuestion::of);
     }
 
     @POST
@@ -87,6 +87,6 @@ public class BrandQuestionsResource {
     @Operation(operationId = "answerBrandQuestion", summary = "Answer a brand's question", description = "Once.")
     @APIResponse(responseCode = "204", description = "Stored")
     public Response answer(@PathParam("id") String id, QuestionReplyRequest request) {
-        return CaseRequestParsing.answer(questionAnswerService.answer(id, request.words()));
+        return CaseRequestParsing.answer(caseQuestionAnswerService.answer(id, request.words()));
     }
 }

@@ -15,7 +15,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.ResponseLanguage;
-import com.jitrace.app.web.rest.consumer.ReportsResource;
+import com.jitrace.app.web.rest.consumer.ProblemReportsResource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -145,14 +145,14 @@ public class CaseFilesResource {
             operationId = "listCaseReports",
             summary = "List a case's reports of consumers",
             description = "Newest first, 200 in an answer.")
-    @APIResponseSchema(value = ReportsResource.ConsumerReport[].class, responseCode = "200")
+    @APIResponseSchema(value = ProblemReportsResource.ConsumerReport[].class, responseCode = "200")
     public Response reports(@PathParam("id") String id, @BeanParam PageParameters slice) {
         return slice.list(
                 ROWS_MAX,
                 offset -> caseViewService
                         .list(CaseRequestParsing.id(id), offset, ROWS_MAX)
                         .orElseThrow(RequestValidation::notFound),
-                report -> ReportsResource.ConsumerReport.of(report, Optional.empty()));
+                report -> ProblemReportsResource.ConsumerReport.of(report, Optional.empty()));
     }
 
     @GET

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.catalogue;
 
-import com.jitrace.app.goods.catalogue.InternalProductService;
+import com.jitrace.app.goods.catalogue.ProductWithoutGtinService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -31,7 +31,7 @@ public class InternalProductsResource {
             Optional<String> sku) {}
 
     @Inject
-    private InternalProductService internalProducts;
+    private ProductWithoutGtinService productWithoutGtinService;
 
     @POST
     @Consumes("application/json")
@@ -44,6 +44,6 @@ public class InternalProductsResource {
     @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response create(InternalProductRequest request) {
         return ListResponse.of(
-                internalProducts.create(request.name(), request.sku().orElse("")));
+                productWithoutGtinService.create(request.name(), request.sku().orElse("")));
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.consumer.ownership.OwnerRequest;
+import com.jitrace.app.consumer.ownership.SignedOwnerRequest;
 import jakarta.json.bind.annotation.JsonbProperty;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -21,7 +21,7 @@ public record OfferRequest(
                         "For a present: the owner's signature of the offer, so that the taker need not wait for the owner")
         Optional<String> offerSig) {
 
-    OwnerRequest signed() {
-        return new OwnerRequest(subject, notAfter, sig);
+    SignedOwnerRequest signed() {
+        return new SignedOwnerRequest(subject, notAfter, sig);
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.consumer.ownership.ItemClaimService;
+import com.jitrace.app.consumer.ownership.FirstOwnerClaimService;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.PurchaseDetails;
 import com.jitrace.app.organisation.account.ApiKeyScope;
@@ -72,7 +72,7 @@ public class OwnerClaimsResource {
     private GuessProofOfWork guessProofOfWork;
 
     @Inject
-    private ItemClaimService itemClaimService;
+    private FirstOwnerClaimService firstOwnerClaimService;
 
     @POST
     @Path("checks")
@@ -85,7 +85,7 @@ public class OwnerClaimsResource {
     public void check(@BeanParam ItemAddress address, HiddenCodeCheck request) {
         OwnableItem item = ownerRequestSupport.item(address);
         OwnerRequestSupport.granted(guessProofOfWork.hiddenCode(
-                item, request.inner(), "", () -> itemClaimService.checkHiddenCode(item, request.inner())));
+                item, request.inner(), "", () -> firstOwnerClaimService.checkHiddenCode(item, request.inner())));
     }
 
     @POST
@@ -105,6 +105,7 @@ public class OwnerClaimsResource {
                 item,
                 request.inner(),
                 request.k(),
-                () -> itemClaimService.claim(item, request.inner(), request.k(), request.sig(), request.purchase())));
+                () -> firstOwnerClaimService.claim(
+                        item, request.inner(), request.k(), request.sig(), request.purchase())));
     }
 }

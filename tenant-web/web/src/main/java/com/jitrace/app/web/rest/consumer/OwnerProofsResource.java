@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest.consumer;
 
 import com.jitrace.app.consumer.certificate.OwnerCertificateService;
-import com.jitrace.app.consumer.ownership.OwnerRequest;
 import com.jitrace.app.consumer.ownership.OwnershipProofService;
+import com.jitrace.app.consumer.ownership.SignedOwnerRequest;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
@@ -102,7 +102,7 @@ public class OwnerProofsResource {
             })
     public Response certify(
             @BeanParam ItemAddress address, SignedRequest request, @BeanParam ResponseLanguage language) {
-        OwnerRequest signed = request.signed();
+        SignedOwnerRequest signed = request.signed();
         OwnerRequestSupport.unlessTooSoon(visitors.drawPaper(ClientAddress.of(http)));
         byte[] file = OwnerRequestSupport.granted(
                 ownerCertificateService.certify(ownerRequestSupport.item(address), signed, language.ofConsumer()));

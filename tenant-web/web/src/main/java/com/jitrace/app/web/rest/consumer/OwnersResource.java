@@ -1,9 +1,9 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.consumer.ownership.ItemFlagService;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnableItemJson;
 import com.jitrace.app.consumer.ownership.OwnerActSubmitter;
+import com.jitrace.app.consumer.ownership.OwnerLostStolenService;
 import com.jitrace.app.consumer.ownership.OwnerTextEraser;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
@@ -45,7 +45,7 @@ public class OwnersResource {
     private OwnerActSubmitter ownerActSubmitter;
 
     @Inject
-    private ItemFlagService itemFlagService;
+    private OwnerLostStolenService ownerLostStolenService;
 
     @Inject
     private ChainRulesVersion rules;
@@ -80,7 +80,7 @@ public class OwnersResource {
                 .orElseThrow(() -> RequestValidation.refuse(
                         "FIELD_FORM", "The act is stolen, found, withdraw, veto or renounce."));
         return OwnerRequestSupport.waiting(
-                itemFlagService.flag(ownerRequestSupport.item(address), kind, request.sig()));
+                ownerLostStolenService.flag(ownerRequestSupport.item(address), kind, request.sig()));
     }
 
     @POST

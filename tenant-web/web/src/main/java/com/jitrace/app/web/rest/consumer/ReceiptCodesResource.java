@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.consumer.ownership.ReceiptCodeService;
+import com.jitrace.app.consumer.ownership.PurchaseReceiptCodeService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -40,7 +40,7 @@ public class ReceiptCodesResource {
             String expires) {}
 
     @Inject
-    private ReceiptCodeService receiptCodeService;
+    private PurchaseReceiptCodeService purchaseReceiptCodeService;
 
     @POST
     @RequiredApiScope(ApiKeyScope.CAPTURE)
@@ -54,8 +54,8 @@ public class ReceiptCodesResource {
             {"code": "7F3KQXSJM1BPHGQSPCDN"}
             """))
     public ReceiptCodeAnswer issue(ReceiptCodeRequest request) {
-        ReceiptCodeService.ReceiptCode code = OwnerRequestSupport.granted(
-                receiptCodeService.issue(request.code(), request.inner().orElse("")));
+        PurchaseReceiptCodeService.ReceiptCode code = OwnerRequestSupport.granted(
+                purchaseReceiptCodeService.issue(request.code(), request.inner().orElse("")));
         return new ReceiptCodeAnswer(code.url(), code.expires().toString());
     }
 }

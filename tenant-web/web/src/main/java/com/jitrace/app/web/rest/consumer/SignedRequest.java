@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.consumer.ownership.OwnerRequest;
+import com.jitrace.app.consumer.ownership.SignedOwnerRequest;
 import jakarta.json.bind.annotation.JsonbProperty;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
@@ -15,7 +15,7 @@ public record SignedRequest(
         @Schema(description = "The owner's signature, in base64")
         String sig) {
 
-    OwnerRequest signed() {
-        return new OwnerRequest(subject, notAfter, sig);
+    SignedOwnerRequest signed() {
+        return new SignedOwnerRequest(subject, notAfter, sig);
     }
 }

@@ -4,10 +4,10 @@ import com.jitrace.app.goods.adoption.SerialImporter;
 import com.jitrace.app.goods.catalogue.CatalogueImporter;
 import com.jitrace.app.goods.catalogue.TranslationImporter;
 import com.jitrace.app.goods.lot.LotImporter;
-import com.jitrace.app.goods.packing.LineImporter;
+import com.jitrace.app.goods.packing.PackingLineImporter;
 import com.jitrace.app.goods.printing.CodeOrderImporter;
 import com.jitrace.app.goods.printing.WasteImporter;
-import com.jitrace.app.goods.recording.LastPlaceService;
+import com.jitrace.app.goods.recording.LastUserPlaceService;
 import com.jitrace.app.governance.tier.PartnerImporter;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
@@ -54,7 +54,7 @@ public class DryRunsResource {
     private DirectImportService directImportService;
 
     @Inject
-    private LastPlaceService lastPlaceService;
+    private LastUserPlaceService lastUserPlaceService;
 
     @POST
     @Path("products")
@@ -131,7 +131,7 @@ public class DryRunsResource {
     @Operation(operationId = "tryLineFile", summary = "Try a line's file")
     public DryRunResponse packing(
             @BeanParam LinePlaceParameters place, @BeanParam ColumnParameters columns, byte[] file) {
-        return answer(columns.in(LineImporter.KIND, place.options(lastPlaceService)), file);
+        return answer(columns.in(PackingLineImporter.KIND, place.options(lastUserPlaceService)), file);
     }
 
     @POST

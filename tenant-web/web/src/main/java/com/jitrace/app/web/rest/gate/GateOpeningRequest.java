@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.gate;
 
-import com.jitrace.app.supply.gate.GateRequest;
+import com.jitrace.app.supply.gate.GateSettingsInput;
 import com.jitrace.app.supply.gate.SamplingPlan;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RequestWithAlternatives;
@@ -34,8 +34,8 @@ public record GateOpeningRequest(
         return samples() ? Set.of() : Set.of("n");
     }
 
-    GateRequest gate() {
-        return new GateRequest(name, region, site.orElse(""), new HashSet<>(products), plan());
+    GateSettingsInput gate() {
+        return new GateSettingsInput(name, region, site.orElse(""), new HashSet<>(products), plan());
     }
 
     private boolean samples() {

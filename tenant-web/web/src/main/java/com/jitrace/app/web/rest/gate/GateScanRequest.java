@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.gate;
 
-import com.jitrace.app.supply.decision.ScanRequest;
+import com.jitrace.app.supply.decision.GateScanInput;
 import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.part.MeasurementRequest;
@@ -35,7 +35,7 @@ public record GateScanRequest(
     private static final int SEEN_CHARACTERS_MAX = 500;
     private static final long MILLIS_MAX = 9_007_199_254_740_991L;
 
-    ScanRequest scan() {
+    GateScanInput scan() {
         if (code.length() > SEEN_CHARACTERS_MAX) {
             throw RequestValidation.refuse(
                     "CODE", "What was scanned has up to " + SEEN_CHARACTERS_MAX + " characters.");
@@ -46,14 +46,14 @@ public record GateScanRequest(
         if (at.isPresent() && at.get() > MILLIS_MAX) {
             throw RequestValidation.wrongForm("at", "a whole number from 0 to " + MILLIS_MAX);
         }
-        return new ScanRequest(id, code, at, measured.map(GateScanRequest::values), offline());
+        return new GateScanInput(id, code, at, measured.map(GateScanRequest::values), offline());
     }
 
-    private ScanRequest.Offline offline() {
+    private GateScanInput.Offline offline() {
         if (acceptedOffline.orElse(false)) {
-            return ScanRequest.Offline.LET_IN;
+            return GateScanInput.Offline.LET_IN;
         }
-        return asideOffline.orElse(false) ? ScanRequest.Offline.PUT_ASIDE : ScanRequest.Offline.NOTHING;
+        return asideOffline.orElse(false) ? GateScanInput.Offline.PUT_ASIDE : GateScanInput.Offline.NOTHING;
     }
 
     private static MeasuredValues values(List<MeasurementRequest> measurements) {

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.gate;
 
-import com.jitrace.app.supply.decision.ScanRequest;
+import com.jitrace.app.supply.decision.GateScanInput;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RequestWithAlternatives;
 import com.jitrace.app.web.rest.part.MeasurementRequest;
@@ -42,7 +42,7 @@ public record GateScansRequest(
     }
 
     /** One faulty scan refuses them all, before any is judged. */
-    List<ScanRequest> all() {
+    List<GateScanInput> all() {
         return scans
                 .orElseGet(() -> List.of(new GateScanRequest(
                         RequestValidation.text(code, "code"), id, at, measured, acceptedOffline, asideOffline)))

@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.gate;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.supply.gate.GateRequest;
+import com.jitrace.app.supply.gate.GateSettingsInput;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.gate.SamplingPlan;
 import com.jitrace.app.supply.receiving.GateSnapshotService;
@@ -109,7 +109,7 @@ public class GatesResource {
     @Operation(operationId = "openGate", summary = "Open a receiving gate")
     @APIResponseSchema(value = OpenedGate.class, responseCode = "201")
     public Response open(GateOpeningRequest request) {
-        GateRequest gate = request.gate();
+        GateSettingsInput gate = request.gate();
         return switch (receivingGateService.open(gate)) {
             case ReceivingGateService.Opened opened ->
                 Response.created(URI.create("/api/v1/gates/" + opened.gate()))

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.supply.receiving.GateClearingService;
+import com.jitrace.app.supply.receiving.GateReturnService;
 import com.jitrace.app.supply.receiving.WaitingPartQueries;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
@@ -92,7 +92,7 @@ public class QuarantinedGoodsResource {
     private WaitingPartQueries waitingPartQueries;
 
     @Inject
-    private GateClearingService gateClearingService;
+    private GateReturnService gateReturnService;
 
     @GET
     @Operation(
@@ -132,12 +132,12 @@ public class QuarantinedGoodsResource {
             description = "Its good parts come in if their sample is measured; all others stay at the gate.")
     @APIResponseSchema(value = OpenedUnit.class, responseCode = "200")
     public Response open(UnitOpeningRequest request) {
-        return switch (gateClearingService.open(request.unit())) {
-            case GateClearingService.Cleared cleared ->
+        return switch (gateReturnService.open(request.unit())) {
+            case GateReturnService.Cleared cleared ->
                 Response.ok(new OpenedUnit(cleared.in(), cleared.out())).build();
-            case GateClearingService.NotCleared not
+            case GateReturnService.NotCleared not
             when not.code().equals("receiving.not-lying") -> throw RequestValidation.notFound();
-            case GateClearingService.NotCleared not ->
+            case GateReturnService.NotCleared not ->
                 RestResponses.refused(
                         "NOT_DONE",
                         "Nothing was changed",

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.gate;
 
-import com.jitrace.app.supply.decision.ScanRequest;
+import com.jitrace.app.supply.decision.GateScanInput;
 import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.annotation.Priority;
 import jakarta.json.JsonArray;
@@ -45,10 +45,10 @@ public class ScanListLimitInterceptor implements ReaderInterceptor {
         }
         if (request.get("scans") instanceof JsonArray scans
                 && !scans.isEmpty()
-                && scans.size() <= ScanRequest.SCANS_MAX) {
+                && scans.size() <= GateScanInput.SCANS_MAX) {
             return scans;
         }
-        throw RequestValidation.refuse("SCANS", "\"scans\" is a list of 1 to " + ScanRequest.SCANS_MAX + " scans.");
+        throw RequestValidation.refuse("SCANS", "\"scans\" is a list of 1 to " + GateScanInput.SCANS_MAX + " scans.");
     }
 
     private static void checkMeasurements(JsonValue scan) {

@@ -3,8 +3,8 @@ package com.jitrace.app.web.rest.label;
 import com.jitrace.app.goods.label.LabelDesign;
 import com.jitrace.app.goods.label.LabelDesignService;
 import com.jitrace.app.goods.label.LabelPaper;
+import com.jitrace.app.goods.label.LabelPreviewService;
 import com.jitrace.app.goods.label.LabelPrintCheck;
-import com.jitrace.app.goods.label.LabelProofService;
 import com.jitrace.app.goods.label.Symbology;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
@@ -120,7 +120,7 @@ public class LabelDesignsResource {
     private LabelDesignService labelDesignService;
 
     @Inject
-    private LabelProofService labelProofService;
+    private LabelPreviewService labelPreviewService;
 
     @GET
     @RequiredApiScope(ApiKeyScope.CODES)
@@ -141,7 +141,7 @@ public class LabelDesignsResource {
             case LabelDesignService.Saved saved ->
                 Response.ok(LabelDesignAnswer.of(
                                 saved,
-                                labelProofService.ofSample(saved.design()).warnings()))
+                                labelPreviewService.ofSample(saved.design()).warnings()))
                         .build();
             case LabelDesignService.NotSaved not -> ListResponse.refused(not.faults());
         };
@@ -171,8 +171,8 @@ public class LabelDesignsResource {
             @Parameter(description = "With this lot of that product") @QueryParam("lot") @DefaultValue("") String lot) {
         LabelDesign design = labelDesignService.find(id).orElseThrow(RequestValidation::notFound);
         return switch (batch.isEmpty()
-                ? labelProofService.ofSample(design)
-                : labelProofService.ofBatch(design, batch, lot)) {
+                ? labelPreviewService.ofSample(design)
+                : labelPreviewService.ofBatch(design, batch, lot)) {
             case LabelPrintCheck.Printable proof ->
                 Response.ok(proof.svg().getBytes(StandardCharsets.UTF_8), "image/svg+xml")
                         .build();

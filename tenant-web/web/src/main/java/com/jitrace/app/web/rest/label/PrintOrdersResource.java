@@ -1,14 +1,14 @@
 package com.jitrace.app.web.rest.label;
 
 import com.jitrace.app.goods.label.LabelFormat;
-import com.jitrace.app.goods.printing.PrintHandoverService;
+import com.jitrace.app.goods.printing.PrintFileDownloadService;
 import com.jitrace.app.goods.printing.PrintOrder;
 import com.jitrace.app.goods.printing.PrintOrderService;
 import com.jitrace.app.goods.printing.PrintOrderViewService;
 import com.jitrace.app.goods.printing.PrintReleaseService;
-import com.jitrace.app.goods.printing.PrintReportService;
 import com.jitrace.app.goods.printing.PrintRequest;
 import com.jitrace.app.goods.printing.PrintResult;
+import com.jitrace.app.goods.printing.PrintRunReportService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -101,10 +101,10 @@ public class PrintOrdersResource {
     private PrintOrderViewService printOrderViewService;
 
     @Inject
-    private PrintHandoverService printHandoverService;
+    private PrintFileDownloadService printFileDownloadService;
 
     @Inject
-    private PrintReportService printReportService;
+    private PrintRunReportService printRunReportService;
 
     @Inject
     private PrintReleaseService printReleaseService;
@@ -186,7 +186,7 @@ public class PrintOrdersResource {
     public Response download(@PathParam("id") String id, @Context HttpServletRequest request) {
         // JAX-RS calls this method for HEAD too, which must not use up the download
         return request.getMethod().equals(HttpMethod.GET)
-                ? answer(printHandoverService.download(id), FileDownloads::stream)
+                ? answer(printFileDownloadService.download(id), FileDownloads::stream)
                 : RestExceptionMapper.response(Problem.of(405));
     }
 
@@ -197,7 +197,7 @@ public class PrintOrdersResource {
     @Operation(operationId = "reopenPrintOrder", summary = "Allow one more download")
     @APIResponseSchema(value = PrintOrderResponse.class, responseCode = "200")
     public Response reopen(@PathParam("id") String id) {
-        return changed(printHandoverService.reopen(id));
+        return changed(printFileDownloadService.reopen(id));
     }
 
     @POST
@@ -207,7 +207,7 @@ public class PrintOrdersResource {
     @Operation(operationId = "withdrawPrintOrder", summary = "Withdraw a print order")
     @APIResponseSchema(value = PrintOrderResponse.class, responseCode = "200")
     public Response withdraw(@PathParam("id") String id) {
-        return changed(printHandoverService.withdraw(id));
+        return changed(printFileDownloadService.withdraw(id));
     }
 
     @POST
@@ -220,7 +220,7 @@ public class PrintOrdersResource {
             description = "It replaces an earlier report.")
     @APIResponseSchema(value = PrintOrderResponse.class, responseCode = "200")
     public Response report(@PathParam("id") String id, PrintReportRequest request) {
-        return changed(printReportService.report(id, request.printed(), request.wasted()));
+        return changed(printRunReportService.report(id, request.printed(), request.wasted()));
     }
 
     @POST
@@ -232,7 +232,7 @@ public class PrintOrdersResource {
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response accept(@PathParam("id") String id, PrintAcceptance request) {
         return answer(
-                printReportService.accept(id, request.report()),
+                printRunReportService.accept(id, request.report()),
                 waiting -> Response.accepted(new SubmissionAccepted(
                                 waiting.outboxIds(), Optional.of(waiting.items()), Optional.empty()))
                         .build());

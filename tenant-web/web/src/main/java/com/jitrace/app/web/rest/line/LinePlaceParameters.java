@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.line;
 
 import com.jitrace.app.goods.recording.ImportPlaceOption;
-import com.jitrace.app.goods.recording.LastPlaceService;
+import com.jitrace.app.goods.recording.LastUserPlaceService;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.web.rest.PlaceFields;
 import jakarta.ws.rs.QueryParam;
@@ -29,7 +29,7 @@ public class LinePlaceParameters implements PlaceFields {
         return Optional.ofNullable(city);
     }
 
-    public ImportOptions options(LastPlaceService lastPlaceService) {
-        return ImportPlaceOption.of(where().or(lastPlaceService::ofOwnSiteForAnyBrand));
+    public ImportOptions options(LastUserPlaceService lastUserPlaceService) {
+        return ImportPlaceOption.of(where().or(lastUserPlaceService::ofOwnSiteForAnyBrand));
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.line;
 
-import com.jitrace.app.goods.packing.LineImporter;
-import com.jitrace.app.goods.recording.LastPlaceService;
+import com.jitrace.app.goods.packing.PackingLineImporter;
+import com.jitrace.app.goods.recording.LastUserPlaceService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -48,7 +48,7 @@ public class PackingFilesResource {
     private DirectImportService directImportService;
 
     @Inject
-    private LastPlaceService lastPlaceService;
+    private LastUserPlaceService lastUserPlaceService;
 
     @POST
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
@@ -65,16 +65,16 @@ public class PackingFilesResource {
             @BeanParam ColumnParameters columns,
             @BeanParam ResponseLanguage language,
             byte[] file) {
-        DirectImportService.Imported imported =
-                directImportService.take(columns.in(LineImporter.KIND, place.options(lastPlaceService)), file, 0);
+        DirectImportService.Imported imported = directImportService.take(
+                columns.in(PackingLineImporter.KIND, place.options(lastUserPlaceService)), file, 0);
         ImportFileCheck check = imported.check();
         return imported.job()
                 .map(job -> RestResponses.started(
                         new PackingFileAnswer(
                                 job,
-                                Integer.parseInt(check.fact(LineImporter.ITEMS)),
-                                Long.parseLong(check.fact(LineImporter.CASES)),
-                                Long.parseLong(check.fact(LineImporter.PALLETS)),
+                                Integer.parseInt(check.fact(PackingLineImporter.ITEMS)),
+                                Long.parseLong(check.fact(PackingLineImporter.CASES)),
+                                Long.parseLong(check.fact(PackingLineImporter.PALLETS)),
                                 NoteResponse.of(check.notes())),
                         job))
                 .orElseGet(() -> RestResponses.refused(

@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.movement;
 
 import com.jitrace.app.goods.delivery.DamagedOrMissingPieces;
 import com.jitrace.app.goods.delivery.DeliveryDiscrepancyDecision;
-import com.jitrace.app.goods.delivery.DeliverySettlementService;
+import com.jitrace.app.goods.delivery.DiscrepancySettlementService;
 import com.jitrace.app.goods.delivery.ReportedPieceState;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
@@ -90,7 +90,7 @@ public class DeliveryReportsResource {
     public record SettlementAnswer(DeliveryDiscrepancyDecision done, int items, List<Long> submissions) {}
 
     @Inject
-    private DeliverySettlementService deliverySettlementService;
+    private DiscrepancySettlementService discrepancySettlementService;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
@@ -99,7 +99,9 @@ public class DeliveryReportsResource {
             summary = "List missing and damaged pieces",
             description = "Open reports come first.")
     public List<DeliveryReport> all() {
-        return deliverySettlementService.all().stream().map(DeliveryReport::of).toList();
+        return discrepancySettlementService.all().stream()
+                .map(DeliveryReport::of)
+                .toList();
     }
 
     @POST
@@ -115,13 +117,13 @@ public class DeliveryReportsResource {
                 .findFirst()
                 .orElseThrow(() -> RequestValidation.wrongForm(
                         "decision", "one of " + Arrays.toString(DeliveryDiscrepancyDecision.values())));
-        return switch (deliverySettlementService.settle(request.report(), decision, request.where())) {
-            case DeliverySettlementService.Settled settled ->
+        return switch (discrepancySettlementService.settle(request.report(), decision, request.where())) {
+            case DiscrepancySettlementService.Settled settled ->
                 Response.ok(new SettlementAnswer(settled.done(), settled.items(), settled.outboxIds()))
                         .build();
-            case DeliverySettlementService.NotSettled not
-            when not.code().equals(DeliverySettlementService.UNKNOWN) -> throw RequestValidation.notFound();
-            case DeliverySettlementService.NotSettled not ->
+            case DiscrepancySettlementService.NotSettled not
+            when not.code().equals(DiscrepancySettlementService.UNKNOWN) -> throw RequestValidation.notFound();
+            case DiscrepancySettlementService.NotSettled not ->
                 RestResponses.refused(
                         "NOT_DECIDED",
                         "Nothing was decided",

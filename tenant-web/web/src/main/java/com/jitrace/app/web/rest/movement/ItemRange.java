@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.movement;
 
-import com.jitrace.app.goods.custody.HeldGoodsService;
+import com.jitrace.app.goods.custody.GoodsInCustodyService;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -27,15 +27,15 @@ public record ItemRange(
 
         @Schema(description = "Under way: whether they take longer than usual")
         Optional<Boolean> late) {
-    static List<ItemRange> of(List<HeldGoodsService.Lot> lots) {
+    static List<ItemRange> of(List<GoodsInCustodyService.Lot> lots) {
         return lots.stream().map(lot -> of(lot, Optional.empty())).toList();
     }
 
-    static ItemRange underWay(HeldGoodsService.UnderWay sent) {
+    static ItemRange underWay(GoodsInCustodyService.UnderWay sent) {
         return of(sent.lot(), Optional.of(sent));
     }
 
-    private static ItemRange of(HeldGoodsService.Lot lot, Optional<HeldGoodsService.UnderWay> sent) {
+    private static ItemRange of(GoodsInCustodyService.Lot lot, Optional<GoodsInCustodyService.UnderWay> sent) {
         return new ItemRange(
                 lot.ref(),
                 lot.first(),
@@ -45,8 +45,8 @@ public record ItemRange(
                 lot.place(),
                 lot.unit(),
                 lot.sscc(),
-                sent.map(HeldGoodsService.UnderWay::to),
-                sent.map(HeldGoodsService.UnderWay::since),
-                sent.map(HeldGoodsService.UnderWay::late));
+                sent.map(GoodsInCustodyService.UnderWay::to),
+                sent.map(GoodsInCustodyService.UnderWay::since),
+                sent.map(GoodsInCustodyService.UnderWay::late));
     }
 }

@@ -12,7 +12,7 @@ import com.jitrace.app.goods.movement.command.SiteTransferCommand;
 import com.jitrace.app.goods.movement.command.UnpackGoodsCommand;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.recording.LastPlaceService;
+import com.jitrace.app.goods.recording.LastUserPlaceService;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Allowed;
@@ -82,7 +82,7 @@ public class MovementsResource {
     private Clock clock;
 
     @Inject
-    private LastPlaceService lastPlaceService;
+    private LastUserPlaceService lastUserPlaceService;
 
     @POST
     @Path("releases")
@@ -234,11 +234,11 @@ public class MovementsResource {
 
     /** The place that the request names, or else that of the caller's site. */
     private Optional<PlaceInput> where(PlaceFields request) {
-        return request.where().or(lastPlaceService::ofOwnSite);
+        return request.where().or(lastUserPlaceService::ofOwnSite);
     }
 
     private Optional<PlaceInput> where(PlaceFields request, Optional<String> site) {
-        return site.map(named -> lastPlaceService
+        return site.map(named -> lastUserPlaceService
                         .ofSite(named)
                         .orElseThrow(() ->
                                 RequestValidation.refuse("PLACE", "The field \"site\" names none of your open sites.")))

@@ -7,7 +7,7 @@ import com.jitrace.app.goods.movement.command.PartnerStepCommand;
 import com.jitrace.app.goods.movement.command.ReceiveGoodsCommand;
 import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
-import com.jitrace.app.goods.recording.LastPlaceService;
+import com.jitrace.app.goods.recording.LastUserPlaceService;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
@@ -50,7 +50,7 @@ public class PartnerMovementsResource {
     private Clock clock;
 
     @Inject
-    private LastPlaceService lastPlaceService;
+    private LastUserPlaceService lastUserPlaceService;
 
     @POST
     @Path("partner-returns")
@@ -69,7 +69,7 @@ public class PartnerMovementsResource {
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response takeBack(ReturnRequest request, @BeanParam ResponseLanguage language) {
         return record(
-                new ReceiveGoodsCommand(request.selection(), request.where().or(lastPlaceService::ofOwnSite)),
+                new ReceiveGoodsCommand(request.selection(), request.where().or(lastUserPlaceService::ofOwnSite)),
                 request,
                 request.packValues(),
                 language);

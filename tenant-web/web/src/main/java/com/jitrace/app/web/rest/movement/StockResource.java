@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.movement;
 
-import com.jitrace.app.goods.custody.HeldGoodsService;
+import com.jitrace.app.goods.custody.GoodsInCustodyService;
 import com.jitrace.app.goods.delivery.DeliveryReceiptService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -63,7 +63,7 @@ public class StockResource {
             @Schema(description = "Milliseconds since 1970") long time) {}
 
     @Inject
-    private HeldGoodsService heldGoodsService;
+    private GoodsInCustodyService goodsInCustodyService;
 
     @Inject
     private DeliveryReceiptService deliveryReceiptService;
@@ -76,11 +76,11 @@ public class StockResource {
             description = "Each list has up to 500 rows. For filters, see /goods.")
     @APIResponseSchema(value = Stock.class, responseCode = "200")
     public Response stock(@BeanParam PageParameters slice) {
-        int rowsMax = HeldGoodsService.ROWS_MAX;
+        int rowsMax = GoodsInCustodyService.ROWS_MAX;
         Stock all = new Stock(
-                ItemRange.of(slice.read(rowsMax, heldGoodsService::stock)),
-                ItemRange.of(slice.read(rowsMax, heldGoodsService::incoming)),
-                slice.read(rowsMax, heldGoodsService::underWay).stream()
+                ItemRange.of(slice.read(rowsMax, goodsInCustodyService::stock)),
+                ItemRange.of(slice.read(rowsMax, goodsInCustodyService::incoming)),
+                slice.read(rowsMax, goodsInCustodyService::underWay).stream()
                         .map(ItemRange::underWay)
                         .toList());
         int longest = Math.max(
@@ -93,7 +93,7 @@ public class StockResource {
     @Path("units/{id}")
     @Operation(operationId = "getUnit", summary = "Get a case or pallet")
     public UnitAnswer unit(@Parameter(description = "Its id or SSCC") @PathParam("id") String id) {
-        HeldGoodsService.UnitView view = heldGoodsService.unit(id).orElseThrow(RequestValidation::notFound);
+        GoodsInCustodyService.UnitView view = goodsInCustodyService.unit(id).orElseThrow(RequestValidation::notFound);
         return new UnitAnswer(
                 view.unit().id(),
                 view.sscc(),

@@ -2,10 +2,10 @@ package com.jitrace.app.web.rest.operator;
 
 import com.jitrace.app.governance.AdmissionService;
 import com.jitrace.app.governance.ApplicantStatusService;
-import com.jitrace.app.governance.ApplicationDecisionService;
 import com.jitrace.app.governance.BrandApplication;
+import com.jitrace.app.governance.BrandApplicationDecisionService;
+import com.jitrace.app.governance.BrandApplicationForm;
 import com.jitrace.app.governance.BrandApplicationService;
-import com.jitrace.app.governance.BrandRequest;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.rest.MailFields;
@@ -138,7 +138,7 @@ public class ApplicationsResource {
     public record BrandAdmission(
             @Schema(description = "How many codes the first licence allows")
             @Min(value = 1, message = "at least {value}")
-            @Max(value = BrandRequest.CODES_MAX, message = "at most {value}")
+            @Max(value = BrandApplicationForm.CODES_MAX, message = "at most {value}")
             long codes,
 
             @Schema(description = "The licence's end, in milliseconds since 1970")
@@ -155,7 +155,7 @@ public class ApplicationsResource {
     private ApplicantStatusService applicantStatusService;
 
     @Inject
-    private ApplicationDecisionService applicationDecisionService;
+    private BrandApplicationDecisionService brandApplicationDecisionService;
 
     @Inject
     private AnonymousRateLimits rateLimits;
@@ -177,7 +177,7 @@ public class ApplicationsResource {
                     TOO_MANY, "TOO_MANY", "Too many applications", "Wait " + wait + " seconds, then try again.")));
         }
         BrandApplicationService.Outcome outcome = brandApplicationService.apply(
-                new BrandRequest(
+                new BrandApplicationForm(
                         request.legalName(),
                         request.registrationNumber().orElse(""),
                         request.displayName(),
@@ -220,7 +220,8 @@ public class ApplicationsResource {
     @Operation(operationId = "listApplications", summary = "List brands' applications")
     @APIResponseSchema(value = ApplicationAnswer[].class, responseCode = "200")
     public Response all(@BeanParam PageParameters slice) {
-        return slice.list(ApplicationDecisionService.ROWS_MAX, applicationDecisionService::all, ApplicationAnswer::of);
+        return slice.list(
+                BrandApplicationDecisionService.ROWS_MAX, brandApplicationDecisionService::all, ApplicationAnswer::of);
     }
 
     @POST
@@ -228,7 +229,7 @@ public class ApplicationsResource {
     @Allowed(Role.OPERATOR)
     @Operation(operationId = "checkApplicationDomain", summary = "Look for the domain's token now")
     public ApplicationAnswer check(@PathParam("id") String id) {
-        return ApplicationAnswer.of(applicationDecisionService.check(id).orElseThrow(RequestValidation::notFound));
+        return ApplicationAnswer.of(brandApplicationDecisionService.check(id).orElseThrow(RequestValidation::notFound));
     }
 
     @POST
@@ -238,7 +239,7 @@ public class ApplicationsResource {
     @Operation(operationId = "proposeBrand", summary = "Propose to admit a brand")
     @APIResponseSchema(value = ProposalResponse.class, responseCode = "202")
     public Response propose(@PathParam("id") String id, BrandAdmission request) {
-        return ProposalsResource.answer(applicationDecisionService.propose(
+        return ProposalsResource.answer(brandApplicationDecisionService.propose(
                 id,
                 new AdmissionService.Grant(request.codes(), request.until()),
                 request.licenceSeen().orElse(false)));
@@ -249,7 +250,7 @@ public class ApplicationsResource {
     @Allowed(Role.OPERATOR)
     @Operation(operationId = "declineApplication", summary = "Decline an application")
     public void decline(@PathParam("id") String id) {
-        if (!applicationDecisionService.decline(id)) {
+        if (!brandApplicationDecisionService.decline(id)) {
             throw RequestValidation.notFound();
         }
     }

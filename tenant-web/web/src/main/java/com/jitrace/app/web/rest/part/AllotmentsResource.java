@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.part;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.supply.part.AllotmentService;
+import com.jitrace.app.supply.part.CodeAllotmentService;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
@@ -61,13 +61,13 @@ public class AllotmentsResource {
             boolean marks) {}
 
     @Inject
-    private AllotmentService allotmentService;
+    private CodeAllotmentService codeAllotmentService;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     @Operation(operationId = "listAllotments", summary = "List the codes granted to suppliers")
     public List<AllotmentRow> all() {
-        return allotmentService.all().stream()
+        return codeAllotmentService.all().stream()
                 .map(row -> new AllotmentRow(
                         row.party(),
                         row.supplier(),
@@ -86,14 +86,14 @@ public class AllotmentsResource {
     @Operation(operationId = "grantCodes", summary = "Grant codes to a supplier")
     @APIResponseSchema(value = AllotmentAnswer.class, responseCode = "200")
     public Response grant(AllotmentRequest request) {
-        return switch (allotmentService.grant(
+        return switch (codeAllotmentService.grant(
                 request.party(), request.product(), request.codes(), request.sources(), request.marks())) {
-            case AllotmentService.Granted granted ->
+            case CodeAllotmentService.Granted granted ->
                 Response.ok(new AllotmentAnswer(granted.granted(), granted.drawn()))
                         .build();
-            case AllotmentService.NotGranted not
+            case CodeAllotmentService.NotGranted not
             when not.code().equals("part.unknown") -> throw RequestValidation.notFound();
-            case AllotmentService.NotGranted not ->
+            case CodeAllotmentService.NotGranted not ->
                 RestResponses.refused(
                         "NOT_GRANTED",
                         "Nothing was granted",

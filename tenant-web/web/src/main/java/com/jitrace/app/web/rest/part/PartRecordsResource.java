@@ -10,8 +10,8 @@ import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.organisation.importing.StagedFile;
 import com.jitrace.app.supply.part.PartRecordViewService;
+import com.jitrace.app.supply.registration.PartRecordImporter;
 import com.jitrace.app.supply.registration.PartRegistrationService;
-import com.jitrace.app.supply.registration.RecordImporter;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.UnreadableTableException;
@@ -79,7 +79,7 @@ public class PartRecordsResource {
             ImportFileCheck check = preview.check();
             return new PartImportDryRun(
                     preview.file().id(),
-                    check.fact(RecordImporter.PRODUCT),
+                    check.fact(PartRecordImporter.PRODUCT),
                     preview.file().fileHash(),
                     check.rowCount(),
                     check.rowsToRecord(),
@@ -87,7 +87,7 @@ public class PartRecordsResource {
                     PartRecordFault.of(check.faults(), check.file().table()),
                     // programs take a note for something to look at, and have the counts in other fields
                     NoteResponse.of(check.notes().stream()
-                                    .filter(note -> !note.key().equals(RecordImporter.SUMMARY))
+                                    .filter(note -> !note.key().equals(PartRecordImporter.SUMMARY))
                                     .toList())
                             .orElse(List.of()));
         }
@@ -191,7 +191,7 @@ public class PartRecordsResource {
     public Response read(@BeanParam ArchiveParameter archive, @BeanParam ColumnParameters columns, byte[] file) {
         try {
             String id = fileImportService.upload(
-                    RecordImporter.KIND, file, archive.in(ImportOptions.NONE), columns.choices());
+                    PartRecordImporter.KIND, file, archive.in(ImportOptions.NONE), columns.choices());
             return answer(
                     fileImportService.look(id, ImportFileCheck.Window.NONE),
                     Response.created(URI.create("/api/v1/partrecords/imports/" + id)));
@@ -227,14 +227,16 @@ public class PartRecordsResource {
     public Response commit(@PathParam("id") String id, PartImportCommit request) {
         ImportOptions options = ImportPlaceOption.of(request.where())
                 .with(ImportOptions.LEAVE_OUT, request.leaveOut().orElse(false))
-                .with(RecordImporter.WITH_DEVIATIONS, request.withDeviations().orElse(false));
+                .with(
+                        PartRecordImporter.WITH_DEVIATIONS,
+                        request.withDeviations().orElse(false));
         return answer(fileImportService.commit(ofParts(id), options, 0), Response.ok());
     }
 
     private String ofParts(String id) {
         return fileImportService
                 .find(id)
-                .filter(file -> file.kind().equals(RecordImporter.KIND))
+                .filter(file -> file.kind().equals(PartRecordImporter.KIND))
                 .orElseThrow(RequestValidation::notFound)
                 .id();
     }

@@ -2,8 +2,8 @@ package com.jitrace.app.web.rest.part;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.supply.link.SupplyListService;
 import com.jitrace.app.supply.link.SupplyShipment;
+import com.jitrace.app.supply.link.SupplyShipmentListService;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.PageParameters;
 import jakarta.enterprise.context.RequestScoped;
@@ -34,7 +34,7 @@ public class SupplyShipmentsResource {
 
             @Schema(description = "With FAILED: why") String failure,
             @Schema(description = "Milliseconds since 1970") long at) {
-        static SupplyShipmentRow of(SupplyListService.ListedSupply listed) {
+        static SupplyShipmentRow of(SupplyShipmentListService.ListedSupply listed) {
             SupplyShipment one = listed.shipment();
             return new SupplyShipmentRow(
                     one.getId(),
@@ -48,12 +48,12 @@ public class SupplyShipmentsResource {
     }
 
     @Inject
-    private SupplyListService supplyListService;
+    private SupplyShipmentListService supplyShipmentListService;
 
     @GET
     @Operation(operationId = "listSupplyShipments", summary = "List shipments under the maker's codes, newest first")
     @APIResponseSchema(value = SupplyShipmentRow[].class, responseCode = "200")
     public Response all(@BeanParam PageParameters slice) {
-        return slice.list(SupplyListService.ROWS_MAX, supplyListService::list, SupplyShipmentRow::of);
+        return slice.list(SupplyShipmentListService.ROWS_MAX, supplyShipmentListService::list, SupplyShipmentRow::of);
     }
 }

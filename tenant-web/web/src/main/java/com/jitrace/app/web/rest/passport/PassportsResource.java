@@ -9,8 +9,8 @@ import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.passport.format.PassportChange;
 import com.jitrace.app.passport.format.PassportImportFile;
 import com.jitrace.app.passport.reading.EditablePassport;
+import com.jitrace.app.passport.reading.EuRegistryFileService;
 import com.jitrace.app.passport.reading.PassportListService;
-import com.jitrace.app.passport.reading.RegistryFileService;
 import com.jitrace.app.passport.version.PassportDraft;
 import com.jitrace.app.passport.writing.PassportImporter;
 import com.jitrace.app.passport.writing.PassportResult;
@@ -177,7 +177,7 @@ public class PassportsResource {
     private PassportListService passportListService;
 
     @Inject
-    private RegistryFileService registryFileService;
+    private EuRegistryFileService euRegistryFileService;
 
     @Inject
     private DppPassportReader dppPassportReader;
@@ -351,10 +351,10 @@ public class PassportsResource {
     @Operation(operationId = "makeRegistryFile", summary = "Make a file for the EU's registry")
     @APIResponseSchema(value = RegistryEntry[].class, responseCode = "200")
     public Response registryFile(RegistryFileRequest request) {
-        return switch (registryFileService.make(request.subjects())) {
-            case RegistryFileService.RegistryFile file ->
+        return switch (euRegistryFileService.make(request.subjects())) {
+            case EuRegistryFileService.RegistryFile file ->
                 Response.ok(file.entries()).build();
-            case RegistryFileService.NoRegistryFile none -> ListResponse.refused(none.faults());
+            case EuRegistryFileService.NoRegistryFile none -> ListResponse.refused(none.faults());
         };
     }
 

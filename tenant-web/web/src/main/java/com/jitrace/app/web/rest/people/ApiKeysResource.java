@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.people;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.ApiKeyService;
-import com.jitrace.app.organisation.account.KeyRequest;
+import com.jitrace.app.organisation.account.ApiKeySettings;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.web.rest.RequestValidation;
@@ -40,7 +40,8 @@ public class ApiKeysResource {
             @Schema(description = "1 to 120 characters, to recognise it")
             String label,
 
-            @Schema(description = "How long it is valid") @Max(value = KeyRequest.DAYS_MAX, message = "at most {value}")
+            @Schema(description = "How long it is valid")
+            @Max(value = ApiKeySettings.DAYS_MAX, message = "at most {value}")
             int days) {}
 
     public record NewApiKey(
@@ -65,14 +66,14 @@ public class ApiKeysResource {
             Set<ApiKeyScope> scopes =
                     request.scopes().stream().map(ApiKeyScope::valueOf).collect(Collectors.toSet());
             return apiKeyService
-                    .create(new KeyRequest(request.label(), scopes, Duration.ofDays(request.days())))
+                    .create(new ApiKeySettings(request.label(), scopes, Duration.ofDays(request.days())))
                     .map(ApiKeysResource::created)
                     .orElseThrow(() -> RequestValidation.refuse("TOO_MANY_KEYS", "Revoke a key you do not use first."));
         } catch (IllegalArgumentException bad) {
             throw RequestValidation.refuse(
                     "KEY_FORM",
                     "A key has a label, scopes out of " + List.of(ApiKeyScope.values()) + " and up to "
-                            + KeyRequest.DAYS_MAX + " days.");
+                            + ApiKeySettings.DAYS_MAX + " days.");
         }
     }
 

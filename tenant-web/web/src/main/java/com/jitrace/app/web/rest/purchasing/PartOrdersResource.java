@@ -5,8 +5,8 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.SecretText;
-import com.jitrace.app.supply.purchasing.OrderLinkService;
 import com.jitrace.app.supply.purchasing.PartOrder;
+import com.jitrace.app.supply.purchasing.PartOrderLinkService;
 import com.jitrace.app.supply.purchasing.PartOrderService;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
@@ -68,7 +68,7 @@ public class PartOrdersResource {
     private PartOrderService partOrderService;
 
     @Inject
-    private OrderLinkService links;
+    private PartOrderLinkService partOrderLinkService;
 
     @Inject
     private BaseUrl base;
@@ -81,7 +81,8 @@ public class PartOrdersResource {
             summary = "Make the link with which a supplier sends its sheets",
             description = "For an open order; it ends the earlier link. The supplier needs no account.")
     public PartOrderLink link(@PathParam("id") String id) {
-        return links.create(PartOrderId.key(id))
+        return partOrderLinkService
+                .create(PartOrderId.key(id))
                 .map(link -> new PartOrderLink(
                         new SecretText(base.value() + link.path().reveal()), link.expires()))
                 .orElseThrow(RequestValidation::notFound);

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.purchasing.PartReturnService;
-import com.jitrace.app.supply.receiving.GateClearingService;
+import com.jitrace.app.supply.receiving.GateReturnService;
 import com.jitrace.app.web.rest.PlaceFields;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
@@ -59,7 +59,7 @@ public class PartReturnsResource {
     public record PartReturnReceiptRequest(Optional<String> region, Optional<String> city) implements PlaceFields {}
 
     @Inject
-    private GateClearingService gateClearingService;
+    private GateReturnService gateReturnService;
 
     @Inject
     private PartReturnService partReturnService;
@@ -74,12 +74,12 @@ public class PartReturnsResource {
                     "For goods that lie at a gate. The decision is stored at once and then goes to the chain; it is listed at /gates/{gate}/scans with the reason SENT_BACK.")
     @APIResponseSchema(value = ReturnedParts.class, responseCode = "200")
     public Response sendBack(PartReturnRequest request) {
-        return switch (gateClearingService.sendBack(request.goods(), request.words())) {
-            case GateClearingService.Cleared cleared ->
+        return switch (gateReturnService.sendBack(request.goods(), request.words())) {
+            case GateReturnService.Cleared cleared ->
                 Response.ok(new ReturnedParts(cleared.out())).build();
-            case GateClearingService.NotCleared not
+            case GateReturnService.NotCleared not
             when not.code().equals("receiving.not-lying") -> throw RequestValidation.notFound();
-            case GateClearingService.NotCleared not ->
+            case GateReturnService.NotCleared not ->
                 RestResponses.refused(
                         "NOT_DONE",
                         "Nothing was changed",

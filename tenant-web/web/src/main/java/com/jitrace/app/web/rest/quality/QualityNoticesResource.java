@@ -5,8 +5,8 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.quality.CustomerWarningService;
 import com.jitrace.app.supply.quality.FaultDescription;
 import com.jitrace.app.supply.quality.FaultSeverity;
-import com.jitrace.app.supply.quality.NoticeHandlingService;
 import com.jitrace.app.supply.quality.QualityNotice;
+import com.jitrace.app.supply.quality.QualityNoticeHandlingService;
 import com.jitrace.app.supply.quality.QualityNoticeService;
 import com.jitrace.app.supply.quality.QualityNoticeViewService;
 import com.jitrace.app.web.rest.PageParameters;
@@ -102,7 +102,7 @@ public class QualityNoticesResource {
     private QualityNoticeViewService qualityNoticeViewService;
 
     @Inject
-    private NoticeHandlingService noticeHandlingService;
+    private QualityNoticeHandlingService qualityNoticeHandlingService;
 
     @Inject
     private CustomerWarningService customerWarningService;
@@ -152,7 +152,7 @@ public class QualityNoticesResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     @Operation(operationId = "holdNoticeGoods", summary = "Hold the goods of a quality notice")
     public QualityNoticeHolds hold(@PathParam("id") String id) {
-        NoticeHandlingService.Done done = done(noticeHandlingService.hold(id));
+        QualityNoticeHandlingService.Done done = done(qualityNoticeHandlingService.hold(id));
         return new QualityNoticeHolds(done.state(), done.made());
     }
 
@@ -161,7 +161,8 @@ public class QualityNoticesResource {
     @Allowed(Role.BRAND_ADMIN)
     @Operation(operationId = "requestNoticeRecall", summary = "Ask to recall what contains a notice's goods")
     public QualityNoticeRecalls recall(@PathParam("id") String id, QualityNoticeRecallRequest request) {
-        NoticeHandlingService.Done done = done(noticeHandlingService.askRecall(id, request.notice(List.of())));
+        QualityNoticeHandlingService.Done done =
+                done(qualityNoticeHandlingService.askRecall(id, request.notice(List.of())));
         return new QualityNoticeRecalls(done.state(), done.made());
     }
 
@@ -170,7 +171,7 @@ public class QualityNoticesResource {
     @Allowed(Role.BRAND_ADMIN)
     @Operation(operationId = "closeQualityNotice", summary = "Close a quality notice")
     public ClosedQualityNotice close(@PathParam("id") String id, QualityNoticeClosingRequest request) {
-        NoticeHandlingService.Done done = done(noticeHandlingService.close(id, request.words()));
+        QualityNoticeHandlingService.Done done = done(qualityNoticeHandlingService.close(id, request.words()));
         return new ClosedQualityNotice(done.state(), done.made());
     }
 
@@ -192,13 +193,13 @@ public class QualityNoticesResource {
         done(customerWarningService.clear(id));
     }
 
-    private static NoticeHandlingService.Done done(NoticeHandlingService.Outcome outcome) {
+    private static QualityNoticeHandlingService.Done done(QualityNoticeHandlingService.Outcome outcome) {
         return switch (outcome) {
-            case NoticeHandlingService.Done done -> done;
-            case NoticeHandlingService.NotDone not ->
+            case QualityNoticeHandlingService.Done done -> done;
+            case QualityNoticeHandlingService.NotDone not ->
                 throw new WebApplicationException(RestResponses.refused(
                         "NOT_DONE", "Nothing was done", List.of(RestResponses.Fault.of("", not.code()))));
-            case NoticeHandlingService.Unknown unknown -> throw RequestValidation.notFound();
+            case QualityNoticeHandlingService.Unknown unknown -> throw RequestValidation.notFound();
         };
     }
 }

@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.quality;
 import com.jitrace.app.consumer.message.RecallReachService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.supply.recall.ContentRecallService;
+import com.jitrace.app.supply.recall.AssemblyRecallService;
 import com.jitrace.app.supply.recall.RecallImpact;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.supply.recall.RecallService;
@@ -138,7 +138,7 @@ public class RecallsResource {
     private RecallService recallService;
 
     @Inject
-    private ContentRecallService contentRecallService;
+    private AssemblyRecallService assemblyRecallService;
 
     @POST
     @Path("simulations")
@@ -188,15 +188,15 @@ public class RecallsResource {
     @Operation(operationId = "requestContentsRecall", summary = "Ask to recall all that contains something")
     @APIResponseSchema(value = ContentsRecallAnswer.class, responseCode = "202")
     public Response contents(ContentsRecallRequest request) {
-        return switch (contentRecallService.ask(
+        return switch (assemblyRecallService.ask(
                 request.of(), request.notice(request.translations().orElse(List.of())))) {
-            case ContentRecallService.Asked asked ->
+            case AssemblyRecallService.Asked asked ->
                 Response.accepted(new ContentsRecallAnswer(asked.approvalIds(), asked.items()))
                         .build();
-            case ContentRecallService.NotAsked not
+            case AssemblyRecallService.NotAsked not
             when not.code().equals("recall.too-much") ->
                 RestResponses.refused("TOO_MUCH", "Nothing was asked", List.of(RestResponses.Fault.of("", not.code())));
-            case ContentRecallService.NotAsked not -> throw RequestValidation.notFound();
+            case AssemblyRecallService.NotAsked not -> throw RequestValidation.notFound();
         };
     }
 

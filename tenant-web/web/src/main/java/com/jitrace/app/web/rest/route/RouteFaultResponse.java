@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.route;
 
-import com.jitrace.app.exchange.route.RouteFault;
+import com.jitrace.app.exchange.route.IntegrationRouteFault;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
@@ -15,7 +15,7 @@ public record RouteFaultResponse(
         String code,
         String detail,
         String suggestion) {
-    static List<RouteFaultResponse> of(List<RouteFault> faults) {
+    static List<RouteFaultResponse> of(List<IntegrationRouteFault> faults) {
         return faults.stream()
                 .map(one -> new RouteFaultResponse(
                         one.line(),

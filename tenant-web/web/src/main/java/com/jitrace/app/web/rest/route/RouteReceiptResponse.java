@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.route;
 
-import com.jitrace.app.exchange.route.DocumentResult;
+import com.jitrace.app.exchange.route.RouteDocumentResult;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -10,7 +10,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 public record RouteReceiptResponse(
         String id,
         String name,
-        DocumentResult.State state,
+        RouteDocumentResult.State state,
 
         @Schema(description = "Items; for EPCIS events, for an outgoing table rows")
         int count,
@@ -22,7 +22,7 @@ public record RouteReceiptResponse(
 
         long changedAt) {
     static RouteReceiptResponse of(RouteReceipt receipt) {
-        DocumentResult outcome = receipt.outcome();
+        RouteDocumentResult outcome = receipt.outcome();
         return new RouteReceiptResponse(
                 receipt.document().id(),
                 receipt.document().name(),

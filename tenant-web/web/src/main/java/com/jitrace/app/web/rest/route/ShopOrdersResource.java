@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.route;
 
-import com.jitrace.app.exchange.route.order.OrderPackingService;
 import com.jitrace.app.exchange.route.order.ShopOrder;
+import com.jitrace.app.exchange.route.order.ShopOrderPackingService;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
@@ -74,7 +74,7 @@ public class ShopOrdersResource {
             Optional<String> region) {}
 
     @Inject
-    private OrderPackingService orderPackingService;
+    private ShopOrderPackingService shopOrderPackingService;
 
     @GET
     @RequiredApiScope(ApiKeyScope.CAPTURE)
@@ -85,7 +85,7 @@ public class ShopOrdersResource {
             @BeanParam PageParameters slice) {
         return slice.list(
                 ListQuery.PAGE_ROWS_MAX,
-                offset -> orderPackingService
+                offset -> shopOrderPackingService
                         .page(
                                 true,
                                 new ListQuery(
@@ -99,7 +99,7 @@ public class ShopOrdersResource {
     @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "getShopOrder", summary = "Read a shop's order")
     public ShopOrderAnswer one(@PathParam("id") String id) {
-        return orderPackingService.find(id).map(ShopOrderAnswer::of).orElseThrow(RequestValidation::notFound);
+        return shopOrderPackingService.find(id).map(ShopOrderAnswer::of).orElseThrow(RequestValidation::notFound);
     }
 
     @POST
@@ -109,13 +109,13 @@ public class ShopOrdersResource {
     @Operation(operationId = "packShopOrder", summary = "Sell the scanned items of an order")
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response pack(@PathParam("id") String id, ShopOrderScan scan) {
-        ShopOrder order = orderPackingService.find(id).orElseThrow(RequestValidation::notFound);
-        return switch (orderPackingService.pack(
+        ShopOrder order = shopOrderPackingService.find(id).orElseThrow(RequestValidation::notFound);
+        return switch (shopOrderPackingService.pack(
                 order.id(),
                 new GoodsSelection.Codes(scan.codes()),
                 scan.region().orElse(""))) {
-            case OrderPackingService.Packed packed -> RestResponses.recorded(packed.sale());
-            case OrderPackingService.NotPacked not ->
+            case ShopOrderPackingService.Packed packed -> RestResponses.recorded(packed.sale());
+            case ShopOrderPackingService.NotPacked not ->
                 RestResponses.refused(
                         "NOT_RECORDED",
                         "Nothing was recorded",
@@ -133,7 +133,7 @@ public class ShopOrdersResource {
     @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "dismissShopOrder", summary = "Take an open order off the list without a sale")
     public void dismiss(@PathParam("id") String id) {
-        if (!orderPackingService.dismiss(id)) {
+        if (!shopOrderPackingService.dismiss(id)) {
             throw RequestValidation.notFound();
         }
     }

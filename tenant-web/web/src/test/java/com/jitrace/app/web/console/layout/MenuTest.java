@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.insight.stock.OrganisationWorkloadQueries;
+import com.jitrace.app.insight.stock.OrganisationUsageQueries;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.feature.Feature;
@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class MenuTest {
-    private static final OrganisationWorkloadQueries.Profile ALL = new OrganisationWorkloadQueries.Profile(
+    private static final OrganisationUsageQueries.Profile ALL = new OrganisationUsageQueries.Profile(
             true, true, true, true, true, true, ZoneOffset.UTC, Set.of(Feature.values()));
 
     private static SignedInUser with(Role... roles) {
@@ -72,23 +72,23 @@ class MenuTest {
 
     @Test
     void aClerkBeginsAtTheGateAndAnAuditorAtTheSearch() {
-        assertThat(Menu.start(with(Role.CLERK), OrganisationWorkloadQueries.Profile.PLAIN))
+        assertThat(Menu.start(with(Role.CLERK), OrganisationUsageQueries.Profile.PLAIN))
                 .isEqualTo("/console/receive.xhtml");
-        assertThat(Menu.start(with(Role.AUDITOR), OrganisationWorkloadQueries.Profile.PLAIN))
+        assertThat(Menu.start(with(Role.AUDITOR), OrganisationUsageQueries.Profile.PLAIN))
                 .isEqualTo("/console/search.xhtml");
-        assertThat(Menu.start(with(Role.CLERK, Role.DISTRIBUTOR), OrganisationWorkloadQueries.Profile.PLAIN))
+        assertThat(Menu.start(with(Role.CLERK, Role.DISTRIBUTOR), OrganisationUsageQueries.Profile.PLAIN))
                 .isEqualTo("/console/home.xhtml");
     }
 
     @Test
     void aBrandWithoutPartsSeesNoGatesBillsAndAssemblyAndAShopsClerkBeginsAtTheTill() {
-        assertThat(Menu.of(with(Role.BRAND_ADMIN), OrganisationWorkloadQueries.Profile.PLAIN))
+        assertThat(Menu.of(with(Role.BRAND_ADMIN), OrganisationUsageQueries.Profile.PLAIN))
                 .flatMap(Menu.Section::pages)
                 .contains("partners", "recalls")
                 .doesNotContain("gates", "bill", "assemble", "receive", "parts", "sell");
         assertThat(Menu.of(
                         with(Role.CLERK),
-                        new OrganisationWorkloadQueries.Profile(
+                        new OrganisationUsageQueries.Profile(
                                 false, false, true, false, false, false, ZoneOffset.UTC, Set.of())))
                 .flatMap(Menu.Section::pages)
                 .startsWith("sell")
@@ -98,11 +98,11 @@ class MenuTest {
     @Test
     void aNewBrandHasNineteenTabsAndFindsEachOtherPageDescribed() {
         SignedInUser admin = with(Role.BRAND_ADMIN, Role.BRAND_USER);
-        assertThat(Menu.start(admin, OrganisationWorkloadQueries.Profile.PLAIN)).isEqualTo("/console/start.xhtml");
-        assertThat(Menu.of(admin, OrganisationWorkloadQueries.Profile.PLAIN))
+        assertThat(Menu.start(admin, OrganisationUsageQueries.Profile.PLAIN)).isEqualTo("/console/start.xhtml");
+        assertThat(Menu.of(admin, OrganisationUsageQueries.Profile.PLAIN))
                 .flatMap(Menu.Section::pages)
                 .hasSize(19);
-        assertThat(Menu.withoutTabs(admin, OrganisationWorkloadQueries.Profile.PLAIN))
+        assertThat(Menu.withoutTabs(admin, OrganisationUsageQueries.Profile.PLAIN))
                 .flatMap(Menu.Section::pages)
                 .contains("lots", "parts", "tags")
                 .allMatch(page -> Texts.in(Language.ENGLISH).has("features." + page));
@@ -110,7 +110,7 @@ class MenuTest {
 
     @Test
     void aTabComesWithItsFirstUseAndWhileItsPageIsOpen() {
-        OrganisationWorkloadQueries.Profile withLots = new OrganisationWorkloadQueries.Profile(
+        OrganisationUsageQueries.Profile withLots = new OrganisationUsageQueries.Profile(
                 false, false, false, false, false, false, ZoneOffset.UTC, Set.of(Feature.LOTS));
         assertThat(Menu.at("tags", with(Role.BRAND_USER), withLots))
                 .flatMap(Menu.Section::pages)

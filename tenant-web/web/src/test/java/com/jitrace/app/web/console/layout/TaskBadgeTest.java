@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.AlertQueries;
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportHandlingService;
 import com.jitrace.app.consumer.report.ProblemReportService;
 import com.jitrace.app.consumer.report.ReportDescription;
-import com.jitrace.app.consumer.report.ReportHandlingService;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportedVerdict;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -67,7 +67,7 @@ class TaskBadgeTest {
                                 APPLICATION.the(AlertQueries.class),
                                 APPLICATION.the(ApprovalService.class),
                                 APPLICATION.the(QualityNoticeViewService.class),
-                                APPLICATION.the(ReportHandlingService.class))
+                                APPLICATION.the(ProblemReportHandlingService.class))
                         .count());
     }
 }

@@ -12,7 +12,7 @@ import com.jitrace.app.consumer.report.ProblemReportService;
 import com.jitrace.app.consumer.report.ReportDescription;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportedVerdict;
-import com.jitrace.app.consumer.verification.ShopQueries;
+import com.jitrace.app.consumer.verification.AuthorisedShopQueries;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
 import com.jitrace.app.insight.numbers.StockCounts;
@@ -301,7 +301,7 @@ class SilentPartnersIT {
         Shoppers.scan(jars, 0, 0, "FR");
 
         assertThat(APPLICATION
-                        .the(ShopQueries.class)
+                        .the(AuthorisedShopQueries.class)
                         .near(Shoppers.read(jars, 1, "FR-IDF").verdict())
                         .first())
                 .extracting(Site::name)

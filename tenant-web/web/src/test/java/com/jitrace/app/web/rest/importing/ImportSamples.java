@@ -9,7 +9,7 @@ import com.jitrace.app.goods.catalogue.TranslationImporter;
 import com.jitrace.app.goods.fileimport.MovementImporter;
 import com.jitrace.app.goods.lot.LotImporter;
 import com.jitrace.app.goods.media.UploadedZip;
-import com.jitrace.app.goods.packing.LineImporter;
+import com.jitrace.app.goods.packing.PackingLineImporter;
 import com.jitrace.app.goods.printing.CodeOrderImporter;
 import com.jitrace.app.goods.printing.WasteImporter;
 import com.jitrace.app.governance.tier.PartnerImporter;
@@ -18,7 +18,7 @@ import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.site.SiteImporter;
 import com.jitrace.app.passport.writing.PassportImporter;
 import com.jitrace.app.supply.attachment.AttachmentImporter;
-import com.jitrace.app.supply.registration.RecordImporter;
+import com.jitrace.app.supply.registration.PartRecordImporter;
 import com.jitrace.app.supply.registration.SupplierSheetImporter;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.TestFoundry;
@@ -99,10 +99,10 @@ final class ImportSamples {
                                 MovementImporter.options("release", ZoneOffset.UTC),
                                 "lot,expires,region",
                                 "L100,2038-07-31,DE-HH");
-                    case LineImporter.KIND -> ofItems(issued(), NONE, "case,lot", "395060000000000016,L100");
+                    case PackingLineImporter.KIND -> ofItems(issued(), NONE, "case,lot", "395060000000000016,L100");
                     case WasteImporter.KIND -> waste(issued());
                     case PassportImporter.KIND -> passports();
-                    case RecordImporter.KIND -> records(BRAND.newPartner("Turner"));
+                    case PartRecordImporter.KIND -> records(BRAND.newPartner("Turner"));
                     case SupplierSheetImporter.KIND -> sheet(TestFoundry.listed(BRAND, true, "PIECE"));
                     case AttachmentImporter.KIND ->
                         ofItems(

@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.label;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.printing.PrintHandoverService;
+import com.jitrace.app.goods.printing.PrintFileDownloadService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.Body;
@@ -114,7 +114,7 @@ class CodeOrdersIT {
     private static byte[] download(String order) {
         try {
             ByteArrayOutputStream out = new ByteArrayOutputStream();
-            APPLICATION.the(PrintHandoverService.class).downloadAll(order, out);
+            APPLICATION.the(PrintFileDownloadService.class).downloadAll(order, out);
             return out.toByteArray();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

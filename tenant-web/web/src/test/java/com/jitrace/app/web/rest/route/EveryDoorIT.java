@@ -2,10 +2,10 @@ package com.jitrace.app.web.rest.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.exchange.route.DocumentResult;
 import com.jitrace.app.exchange.route.IntegrationRoute;
-import com.jitrace.app.exchange.route.RouteFault;
-import com.jitrace.app.exchange.route.RouteRepository;
+import com.jitrace.app.exchange.route.IntegrationRouteFault;
+import com.jitrace.app.exchange.route.IntegrationRouteRepository;
+import com.jitrace.app.exchange.route.RouteDocumentResult;
 import com.jitrace.app.exchange.route.intake.DocumentIntake;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.account.Role;
@@ -249,12 +249,12 @@ class EveryDoorIT {
         TradeDocument delivery =
                 new TradeDocument.Delivery("1", "D-1", "", List.of(SHOP.party), belts.codes(), 1, export.values());
         assertThat(fromAConnector(delivery).faults())
-                .extracting(RouteFault::code)
+                .extracting(IntegrationRouteFault::code)
                 .containsExactly("luxury.no-export-permit");
         assertThat(belts.acts(0)).containsExactly("release");
     }
 
-    private static DocumentResult fromAConnector(TradeDocument document) {
+    private static RouteDocumentResult fromAConnector(TradeDocument document) {
         try (TestRoute hook = TestRoute.of(
                 BRAND.admin,
                 "sap-idoc",
@@ -264,7 +264,9 @@ class EveryDoorIT {
                     .the(Databases.class)
                     .inTransaction(
                             BRAND.organisation.id(),
-                            () -> APPLICATION.the(RouteRepository.class).find(hook.id()))
+                            () -> APPLICATION
+                                    .the(IntegrationRouteRepository.class)
+                                    .find(hook.id()))
                     .orElseThrow();
             return BRAND.organisation.as(
                     Role.BRAND_ADMIN,

@@ -2,8 +2,8 @@ package com.jitrace.app.web.rest.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.exchange.route.RouteControlService;
-import com.jitrace.app.exchange.route.RouteRepository;
+import com.jitrace.app.exchange.route.IntegrationRouteControlService;
+import com.jitrace.app.exchange.route.IntegrationRouteRepository;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -70,7 +70,7 @@ class FolderRoutesIT {
                 Sql.of("DELETE FROM route_receipt").execute(session);
                 Sql.of("UPDATE route SET due_at = 0").execute(session);
                 return TestApplication.running()
-                        .the(RouteRepository.class)
+                        .the(IntegrationRouteRepository.class)
                         .takeDue(TestRoute.APPLICATION.clock().millis())
                         .orElseThrow();
             });
@@ -234,13 +234,14 @@ class FolderRoutesIT {
                     .containsOnly(
                             "early.json WAITING 1 [captures.counts, capture.not-released]",
                             "counted.json RECORDED 1 [captures.counts, epcis.quantities-noted, epcis.stored.other-goods]");
-            RouteControlService routeControlService = TestRoute.APPLICATION.the(RouteControlService.class);
-            assertThat(BRAND.organisation.as(Role.BRAND_ADMIN, routeControlService::countFailed))
+            IntegrationRouteControlService integrationRouteControlService =
+                    TestRoute.APPLICATION.the(IntegrationRouteControlService.class);
+            assertThat(BRAND.organisation.as(Role.BRAND_ADMIN, integrationRouteControlService::countFailed))
                     .containsEntry(sales.id(), 1L);
 
             BRAND.admin.record("releases", cider.all());
             String receipt = sales.receipts().getFirst().getString("id");
-            BRAND.organisation.as(Role.BRAND_ADMIN, () -> routeControlService.retry(receipt));
+            BRAND.organisation.as(Role.BRAND_ADMIN, () -> integrationRouteControlService.retry(receipt));
             TestRoute.after(Duration.ofSeconds(20));
             events.runToEnd();
             sales.runToEnd();

@@ -1,0 +1,156 @@
+package com.jitrace.app.exchange.epcis.capture;
+
+import com.jitrace.app.exchange.epcis.step.EpcisHoldReason;
+import com.jitrace.app.exchange.epcis.step.NoMovementReason;
+import com.jitrace.app.exchange.epcis.step.OutsideCustomerRepository;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.organisation.background.WorkRunner;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.chainstatus.ChainAvailability;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Shows the documents whose events wait or were refused, and lets a person run them again or dismiss them. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
+public class PendingEpcisEventService {
+    /** Files of one delivery often come minutes apart. */
+    private static final Duration EARLIER_EVENT_DUE = Duration.ofHours(1);
+
+    /**
+     * @param reasons the first few
+     * @param customers the GLNs that no brand has listed
+     */
+    public record OpenDocument(
+            EpcisCapture capture,
+            int refused,
+            boolean needsPerson,
+            List<EpcisHoldReason> reasons,
+            List<String> customers) {}
+
+    private final UnitOfWork unitOfWork;
+    private final WorkRunner runner;
+    private final ChainAvailability chainAvailability;
+    private final CaptureJobRepository captureJobRepository;
+    private final EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory;
+    private final PendingEpcisEventRepository pendingEpcisEventRepository;
+    private final OutsideCustomerRepository outsideCustomerRepository;
+
+    @Inject
+    PendingEpcisEventService(
+            UnitOfWork unitOfWork,
+            WorkRunner runner,
+            ChainAvailability chainAvailability,
+            CaptureJobRepository captureJobRepository,
+            EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory,
+            PendingEpcisEventRepository pendingEpcisEventRepository,
+            OutsideCustomerRepository outsideCustomerRepository) {
+        this.unitOfWork = unitOfWork;
+        this.runner = runner;
+        this.chainAvailability = chainAvailability;
+        this.captureJobRepository = captureJobRepository;
+        this.epcisCaptureRepositoryFactory = epcisCaptureRepositoryFactory;
+        this.pendingEpcisEventRepository = pendingEpcisEventRepository;
+        this.outsideCustomerRepository = outsideCustomerRepository;
+    }
+
+    private long overdueBefore() {
+        return unitOfWork.now() - EARLIER_EVENT_DUE.toMillis();
+    }
+
+    /** The number of documents that need a person. */
+    public long countTasks() {
+        return unitOfWork.readDatabaseOf(
+                unitOfWork.user().organisation(),
+                () -> pendingEpcisEventRepository.countCapturesNeedingPerson(overdueBefore()));
+    }
+
+    /** Those that need a person first, then the newest. */
+    public ListRows<OpenDocument> page(ListQuery query) {
+        return unitOfWork
+                .inTransaction(() -> pendingEpcisEventRepository.listCaptures(query, overdueBefore()))
+                .load(some -> unitOfWork.inTransaction(
+                        () -> some.stream().map(this::document).toList()));
+    }
+
+    private OpenDocument document(PendingEpcisEventRepository.ListedCapture listed) {
+        EpcisCaptureRepository rows = epcisCaptureRepositoryFactory.create(listed.capture());
+        return new OpenDocument(
+                rows.read(1),
+                listed.refused(),
+                listed.urgent(),
+                pendingEpcisEventRepository.reasons(listed.capture()),
+                unlisted(rows));
+    }
+
+    /** The GLNs that {@link #runAsSales} would take. */
+    public List<String> unlistedCustomers(String capture) {
+        return unitOfWork.inTransaction(() ->
+                epcisCaptureRepositoryFactory.of(capture).map(this::unlisted).orElse(List.of()));
+    }
+
+    private List<String> unlisted(EpcisCaptureRepository rows) {
+        return pendingEpcisEventRepository.unlistedSubjects(rows.number());
+    }
+
+    /** Runs its open events in the signed-in user's name. False if it has none, or is running. */
+    public boolean runAgain(String capture) {
+        chainAvailability.mustBeOpen();
+        return ifOpen(capture, this::reopen);
+    }
+
+    /** The same after its unlisted customers have become outside customers. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+    public boolean runAsSales(String capture) {
+        chainAvailability.mustBeOpen();
+        return ifOpen(capture, rows -> {
+            outsideCustomerRepository.add(unlisted(rows));
+            reopen(rows);
+        });
+    }
+
+    private void reopen(EpcisCaptureRepository rows) {
+        rows.reopen(unitOfWork.user().accountId());
+        runner.wakeAfterCommit(WorkKind.EPCIS);
+    }
+
+    /** Its waiting events stay stored and move nothing; refused ones are forgotten. */
+    public boolean dismiss(String capture) {
+        return ifOpen(capture, rows -> {
+            pendingEpcisEventRepository.delete(pendingEpcisEventRepository.refusedOf(rows.number()));
+            pendingEpcisEventRepository.close(
+                    pendingEpcisEventRepository.waitingOf(rows.number()),
+                    false,
+                    row -> List.of(NoMovementReason.DISMISSED.of(0)),
+                    unitOfWork.now());
+        });
+    }
+
+    private boolean ifOpen(String capture, Consumer<EpcisCaptureRepository> work) {
+        return unitOfWork.inTransaction(() -> {
+            Optional<EpcisCaptureRepository> rows = captureJobRepository.lockIfOpen(capture);
+            rows.ifPresent(work);
+            return rows.isPresent();
+        });
+    }
+
+    public List<String> outsideCustomers() {
+        return unitOfWork.inTransaction(outsideCustomerRepository::all);
+    }
+
+    /** Later shipments to this GLN wait again. */
+    public void forgetCustomer(String gln) {
+        unitOfWork.inTransaction(() -> {
+            outsideCustomerRepository.remove(gln);
+            return true;
+        });
+    }
+}

@@ -1,0 +1,109 @@
+package com.jitrace.app.goods.fileimport;
+
+import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.ScannedLabelText;
+import com.jitrace.app.goods.lot.LotRepository;
+import com.jitrace.app.goods.movement.step.MovementStep;
+import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.MappedTable;
+import com.jitrace.app.table.MappedTable.FieldRow;
+import com.jitrace.app.text.LocalisableMessage;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Compares the GTIN and the lot that a row states with the item of its code. */
+public final class RowGtinAndLotValidator {
+    public static final ImportField GTIN = ImportField.of("gtin", ColumnHeader.GTIN)
+            .firstWith(cell -> !cell.isEmpty())
+            .brokenBy(cell -> false);
+
+    private record StatedLot(FieldRow row, IssuedItem item) {
+        String lot() {
+            return row.text(ReleaseColumns.LOT);
+        }
+    }
+
+    private RowGtinAndLotValidator() {}
+
+    /** A supplied item has its maker's GTIN on its label, and that of its buyer in the records. */
+    public static Optional<FieldFault> otherGtin(FieldRow row, IssuedItem item) {
+        String stated = row.text(GTIN.id());
+        return item.gtin().isContradictedBy(stated)
+                        && Gtin.read(ScannedLabelText.of(row.text(MovementColumns.CODE))
+                                        .gtin())
+                                .map(printed -> printed.isContradictedBy(stated))
+                                .orElse(true)
+                ? Optional.of(row.fault(GTIN.id(), "movements.fault.OTHER_GTIN", item.gtin())
+                        .withCode("OTHER_GTIN"))
+                : Optional.empty();
+    }
+
+    /** For items that are released already. One without a lot contradicts nothing. */
+    static void checkLots(ItemLotQueries lots, ImportFileCheck check, List<MovementStep> steps) {
+        MappedTable file = check.file();
+        Map<OrganisationId, List<StatedLot>> byBrand = new HashMap<>();
+        for (MovementStep step : file.has(ReleaseColumns.LOT) ? steps : List.<MovementStep>of()) {
+            FieldRow row = file.row(file.table().row(step.row()));
+            if (step.goods() instanceof GoodsSelection.Found found
+                    && !(step.action() instanceof StepAction.Release)
+                    && !row.text(ReleaseColumns.LOT).isEmpty()) {
+                found.items()
+                        .forEach(item -> byBrand.computeIfAbsent(item.brand(), brand -> new ArrayList<>())
+                                .add(new StatedLot(row, item)));
+            }
+        }
+        byBrand.forEach((brand, rows) -> checkLots(lots, check, brand, rows));
+    }
+
+    /** Under the same headers files also number their deliveries, so a value must be known to be a lot. */
+    private static void checkLots(
+            ItemLotQueries lots, ImportFileCheck check, OrganisationId brand, List<StatedLot> rows) {
+        Map<IssuedItem, String> labels =
+                lots.labels(brand, rows.stream().map(StatedLot::item).toList());
+        Map<Boolean, List<StatedLot>> byAgreement = rows.stream()
+                .filter(one -> labels.containsKey(one.item()))
+                .collect(Collectors.partitioningBy(one -> isSame(one.lot(), labels.getOrDefault(one.item(), ""))));
+        boolean someAgree = !byAgreement.getOrDefault(true, List.of()).isEmpty();
+        Map<String, Set<String>> lotsByProduct = new HashMap<>();
+        Function<String, Set<String>> lotsOf = product -> lots.labelsOf(brand, product).stream()
+                .map(RowGtinAndLotValidator::comparable)
+                .collect(Collectors.toSet());
+        String header = check.file().header(ReleaseColumns.LOT);
+        for (StatedLot one : byAgreement.getOrDefault(false, List.of())) {
+            if (someAgree
+                    || lotsByProduct
+                            .computeIfAbsent(one.item().productId(), lotsOf)
+                            .contains(comparable(one.lot()))) {
+                check.fault(one.row()
+                        .fault(ReleaseColumns.LOT, "movements.fault.OTHER_LOT", header)
+                        .withCode("OTHER_LOT"));
+            } else {
+                check.noteOnce(LocalisableMessage.of(
+                        "table.no-such-lot", one.row().line(), header, FieldFault.cut(one.lot())));
+            }
+        }
+    }
+
+    private static boolean isSame(String stated, String label) {
+        return stated.equals(label) || comparable(stated).equals(comparable(label));
+    }
+
+    /** Spreadsheets drop leading zeros. */
+    private static String comparable(String label) {
+        return LotRepository.tidy(label).replaceFirst("^0+", "").toUpperCase(Locale.ROOT);
+    }
+}

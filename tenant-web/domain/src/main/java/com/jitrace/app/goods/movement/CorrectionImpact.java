@@ -1,0 +1,74 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.entry.EntryName;
+import com.jitrace.chain.entry.EventGoods;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * What the correction of one entry would take back, as far as the read model knows.
+ *
+ * @param goods those that no later entry has named; empty if there are none
+ * @param pieces the items in these goods
+ * @param movedOn the items for which the correction would be a mere remark
+ */
+record CorrectionImpact(EntryName entry, Optional<EventGoods> goods, ItemSet pieces, ItemSet movedOn) {
+    static CorrectionImpact of(
+            UnitRepository unitRepository, ReadModelQueries readModelQueries, EntryName entry, EventGoods named) {
+        List<ItemEvent> steps = readModelQueries.stepsOf(entry.toString());
+        ItemSet all = ItemSet.of(steps.stream()
+                .map(step -> new ItemSet.Stretch(step.ref(), span(step)))
+                .toList());
+        if (named instanceof EventGoods.OfUnit unit) {
+            boolean moved = !steps.isEmpty()
+                    && unitRepository
+                            .find(unit.unit())
+                            .filter(known -> known.lastLeaf() > steps.getFirst().leafIndex())
+                            .isPresent();
+            return moved
+                    ? new CorrectionImpact(entry, Optional.empty(), ItemSet.NONE, all)
+                    : new CorrectionImpact(entry, Optional.of(named), all, ItemSet.NONE);
+        }
+        // the steps of one entry share their place in the log, so one look at each batch is enough
+        Map<String, ItemEvent> byBatch =
+                steps.stream().collect(Collectors.toMap(ItemEvent::ref, step -> step, (one, other) -> one));
+        ItemSet movedOn = ItemSet.of(byBatch.values().stream()
+                        .flatMap(step -> readModelQueries.touchedSince(step, Long.MAX_VALUE).stream()
+                                .map(span -> new ItemSet.Stretch(step.ref(), span)))
+                        .toList())
+                .and(all);
+        return new CorrectionImpact(
+                        entry, Optional.of(named), ItemSet.ofItems(((EventGoods.Loose) named).items()), ItemSet.NONE)
+                .without(movedOn);
+    }
+
+    int items() {
+        return pieces.count();
+    }
+
+    /** Leaves these items out; a unit is left out as a whole. */
+    CorrectionImpact without(ItemSet others) {
+        ItemSet out = pieces.and(others);
+        ItemSet left = pieces.without(others);
+        if (out.isEmpty()) {
+            return this;
+        } else if (left.isEmpty() || goods.orElseThrow() instanceof EventGoods.OfUnit) {
+            return new CorrectionImpact(entry, Optional.empty(), ItemSet.NONE, movedOn.or(pieces));
+        }
+        boolean fits = left.stretches().size() <= ChainLimits.ENTRY_RANGES_MAX;
+        return new CorrectionImpact(
+                entry, fits ? Optional.of(new EventGoods.Loose(left.items())) : goods, left, movedOn.or(out));
+    }
+
+    private static ItemStateRun.Span span(ItemEvent step) {
+        return new ItemStateRun.Span(step.first(), step.last());
+    }
+}

@@ -1,0 +1,41 @@
+package com.jitrace.app.goods.movement.rule;
+
+import com.jitrace.app.goods.outcome.BlockedGoods;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.MovementStepQueries;
+import com.jitrace.chain.entry.BatchItems;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds items that a buyer has registered. Their status in the read model is "sold", but no shop can take them back until the owner gives them up. */
+@Dependent
+class OwnedItemQueries {
+
+    private final MovementStepQueries movementStepQueries;
+
+    @Inject
+    OwnedItemQueries(MovementStepQueries movementStepQueries) {
+        this.movementStepQueries = movementStepQueries;
+    }
+
+    List<BlockedGoods> among(List<SelectionBrandShare> shares) {
+        return shares.stream()
+                .flatMap(share -> share.items().stream())
+                .flatMap(this::among)
+                .toList();
+    }
+
+    private Stream<BlockedGoods> among(BatchItems some) {
+        ItemStateRun.Span bounds = new ItemStateRun.Span(
+                some.ranges().ranges().getFirst().first(), some.ranges().last());
+        return movementStepQueries.ownedAmong(some.batch(), bounds).stream()
+                .filter(some.ranges()::contains)
+                .map(index -> BlockedGoods.of(
+                        MovementBlockReason.OWNED, ItemRangeOrUnit.items(some.batch(), index, index), ""));
+    }
+}

@@ -1,0 +1,199 @@
+package com.jitrace.app.goods.packing;
+
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.ScannedLabelText;
+import com.jitrace.app.goods.fileimport.ImportStepReporter;
+import com.jitrace.app.goods.fileimport.ReleaseColumns;
+import com.jitrace.app.goods.fileimport.RowGtinAndLotValidator;
+import com.jitrace.app.goods.fileimport.RowLotValidator;
+import com.jitrace.app.goods.lot.LotRepository;
+import com.jitrace.app.goods.movement.MovementService;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.recording.ImportPlaceOption;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.goods.unit.UnitNumber;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportRowChange;
+import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
+import com.jitrace.app.organisation.importing.Importer;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.ImportTable;
+import com.jitrace.app.table.ImportTableLimits;
+import com.jitrace.app.table.SaveResult;
+import com.jitrace.app.table.UnreadableTableException;
+import com.jitrace.chain.entry.CanonicalJson;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Imports a line's file of items, cases and pallets. A job records all of it or nothing. */
+@ApplicationScoped
+public class PackingLineImporter implements Importer {
+    public static final String KIND = "packing";
+    // the facts of a check
+    public static final String ITEMS = "items";
+    public static final String CASES = "cases";
+    public static final String PALLETS = "pallets";
+    static final int ROWS_MAX = 100_000;
+
+    private final UnitOfWork unitOfWork;
+    private final PackingRuleChecker packingRuleChecker;
+    private final MovementService movementService;
+    private final LotRepository lotRepository;
+    private final UnitLabelRepository unitLabelRepository;
+    private final PackingFileRepository packingFileRepository;
+
+    @Inject
+    PackingLineImporter(
+            UnitOfWork unitOfWork,
+            PackingRuleChecker packingRuleChecker,
+            MovementService movementService,
+            LotRepository lotRepository,
+            UnitLabelRepository unitLabelRepository,
+            PackingFileRepository packingFileRepository) {
+        this.unitOfWork = unitOfWork;
+        this.packingRuleChecker = packingRuleChecker;
+        this.movementService = movementService;
+        this.lotRepository = lotRepository;
+        this.unitLabelRepository = unitLabelRepository;
+        this.packingFileRepository = packingFileRepository;
+    }
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public Set<Role> roles() {
+        return Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER);
+    }
+
+    @Override
+    public ImportTable read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
+        return ImportTableLimits.of(ROWS_MAX, PackingLineFile.FIELDS).read(bytes);
+    }
+
+    @Override
+    public List<ImportField> fields(ImportTable table, ImportOptions options) {
+        return PackingLineFile.FIELDS;
+    }
+
+    @Override
+    public boolean needsJob() {
+        return true;
+    }
+
+    @Override
+    public Writer check(ImportFileCheck check) throws UnreadableTableException {
+        List<PackedItem> items = new PackingLineFile(
+                        check,
+                        packingRuleChecker.read(check.file()
+                                .rows()
+                                .map(row -> row.text(PackingLineFile.CODE))
+                                .toList()))
+                .items();
+        if (items.isEmpty() && check.isGood()) {
+            throw new UnreadableTableException("movements.nothing");
+        }
+        Set<String> cases = items.stream().map(item -> item.inCase().value()).collect(Collectors.toSet());
+        Map<String, String> before = unitOfWork.inTransaction(() -> unitLabelRepository.units(cases));
+        Map<Code, IssuedItem> own =
+                packingRuleChecker.ownItems(items.stream().map(PackedItem::code).toList());
+        RowLotValidator stated = new RowLotValidator(unitOfWork, lotRepository);
+        items.forEach(item -> Optional.ofNullable(own.get(item.code()))
+                .flatMap(issued -> stated.add(issued.productId(), item.release()))
+                .ifPresent(fault -> check.fault(fault.inLine(item.line()))));
+        items.forEach(item -> Optional.ofNullable(own.get(item.code()))
+                .flatMap(issued -> RowGtinAndLotValidator.otherGtin(
+                        check.file().row(check.file().table().row(item.line())), issued))
+                .ifPresent(check::fault));
+        PackingRuleChecker.Plan plan = packingRuleChecker.ofItems(
+                items.stream().filter(item -> !check.hasFault(item.line())).toList(),
+                own,
+                ImportPlaceOption.in(check.options()));
+        report(items, plan, check);
+        check.setFact(CASES, cases.size());
+        return run -> movementService.record(
+                plan.steps(),
+                write -> run.whole(() -> {
+                    Optional<String> taken = takenMeanwhile(cases, before);
+                    if (taken.isPresent()) {
+                        return SaveResult.NotStored.of(PackingLineFile.CASE, "line.number-in-use", taken.get());
+                    }
+                    stated.store();
+                    return ImportStepReporter.outcome(write.get());
+                }));
+    }
+
+    private static void report(List<PackedItem> items, PackingRuleChecker.Plan plan, ImportFileCheck check) {
+        plan.refusals()
+                .forEach((line, refusal) ->
+                        check.fault(FieldFault.worded(fieldOf(refusal), refusal.publicCode(), refusal::sentence)
+                                .inLine(line)));
+        items.forEach(item -> check.row(
+                item.line(),
+                RowEffect.ADD,
+                () -> ReleaseColumns.describe(
+                        ImportRowChange.of(ScannedLabelText.shown(
+                                        check.file().cell(item.line(), PackingLineFile.CODE), Code::inFives))
+                                .with(PackingLineFile.CASE, item.inCase().value())
+                                .with(
+                                        PackingLineFile.PALLET,
+                                        item.pallet().map(UnitNumber::value).orElse("")),
+                        item.release())));
+        check.addFindings(plan.steps().findings());
+        check.setFact(ITEMS, items.size());
+        check.setFact(
+                PALLETS,
+                items.stream()
+                        .flatMap(item -> item.pallet().stream())
+                        .distinct()
+                        .count());
+    }
+
+    private static String fieldOf(MovementRefusal refusal) {
+        return switch (refusal.code()) {
+            case "line.number-in-use" -> PackingLineFile.CASE;
+            case "line.other-lot" -> ReleaseColumns.LOT;
+            default ->
+                refusal.blocked().filter(one -> !one.goods().isItems()).isPresent()
+                        ? PackingLineFile.PALLET
+                        : PackingLineFile.CODE;
+        };
+    }
+
+    /** A file that was sent twice has two jobs, which pass their checks side by side. They take turns by locking one row, and the second stops here. */
+    private Optional<String> takenMeanwhile(Set<String> cases, Map<String, String> before) {
+        packingFileRepository.takeTurn();
+        return unitLabelRepository.units(cases).keySet().stream()
+                .filter(number -> !before.containsKey(number))
+                .findFirst();
+    }
+
+    /** Each stored row is its line, followed by the cells; only the lot can have commas. */
+    @Override
+    public ImportTable adopt(CanonicalJson parameters) {
+        List<String> header =
+                List.of(PackingLineFile.CODE, PackingLineFile.CASE, PackingLineFile.PALLET, ReleaseColumns.LOT);
+        List<List<String>> rows = packingFileRepository.content(parameters.text("file")).stream()
+                .flatMap(String::lines)
+                .map(row -> List.of(row.split(",", header.size() + 1)))
+                .toList();
+        packingFileRepository.delete(parameters.text("file"));
+        return new ImportTable(
+                header,
+                rows.stream().map(row -> row.subList(1, row.size())).toList(),
+                rows.stream().map(row -> Integer.valueOf(row.getFirst())).toList(),
+                List.of());
+    }
+}

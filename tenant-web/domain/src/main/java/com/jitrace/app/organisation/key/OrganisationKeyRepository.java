@@ -1,0 +1,53 @@
+package com.jitrace.app.organisation.key;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.hibernate.Session;
+
+/** Reads and writes the tables {@code organisation_key} and {@code party_key} in the open database. */
+@Dependent
+public class OrganisationKeyRepository {
+
+    private final Session session;
+
+    @Inject
+    OrganisationKeyRepository(Session session) {
+        this.session = session;
+    }
+
+    /** The keys of all parties as which this organisation can sign. */
+    public List<PartyKey> partyKeys() {
+        return session.createQuery("from PartyKey k order by k.partyId", PartyKey.class)
+                .list();
+    }
+
+    /** The parties as which the organisation of the open database can sign. */
+    public Set<String> parties() {
+        return Set.copyOf(Sql.of("SELECT party_id FROM party_key").texts(session));
+    }
+
+    public Optional<PartyKey> findPartyKey(String id) {
+        return Optional.ofNullable(session.find(PartyKey.class, id));
+    }
+
+    void insert(PartyKey partyKey) {
+        session.persist(partyKey);
+    }
+
+    Optional<OrganisationKey> findOrganisationKey(int id) {
+        return Optional.ofNullable(session.find(OrganisationKey.class, id));
+    }
+
+    void setWrappedKey(byte[] wrapped) {
+        Sql.of("UPDATE organisation_key SET wrapped = ? WHERE id = ?", wrapped, OrganisationKey.ONLY)
+                .execute(session);
+    }
+
+    void insert(OrganisationKey organisationKey) {
+        session.persist(organisationKey);
+    }
+}

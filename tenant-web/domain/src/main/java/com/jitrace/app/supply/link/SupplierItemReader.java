@@ -1,0 +1,161 @@
+package com.jitrace.app.supply.link;
+
+import com.jitrace.app.goods.adoption.SerialListOptions;
+import com.jitrace.app.goods.adoption.SupplierLabelAdopter;
+import com.jitrace.app.goods.code.CodeRevealService;
+import com.jitrace.app.goods.code.IssuedBatch;
+import com.jitrace.app.goods.lot.LotRepository;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.goods.serial.SerialAdoption;
+import com.jitrace.app.goods.serial.store.SerialIndex;
+import com.jitrace.app.goods.supplied.SuppliedItemMapping;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.supply.hold.BlockedContentFinder;
+import com.jitrace.app.supply.part.PartRecord;
+import com.jitrace.app.supply.part.PartRecordEntry;
+import com.jitrace.app.supply.part.PartRepository;
+import com.jitrace.app.supply.registration.StandInRegistrar.MakersData;
+import com.jitrace.app.supply.specification.MeasuredValues;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.IndexRanges;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** Reads what a customer learns of supplied items from their brand's database: labels, lots and open values. Call it outside transactions. */
+@ApplicationScoped
+class SupplierItemReader {
+    private static final int ITEMS_PER_QUERY_MAX = PartRepository.ROWS_MAX / 4;
+
+    private final Databases databases;
+    private final CodeRevealService codeRevealService;
+    private final SerialIndex serials;
+    private final ReadModelQueries readModelQueries;
+    private final LotRepository lotRepository;
+    private final SupplyOriginService origins;
+    private final BlockedContentFinder.Factory blockedContentsFactory;
+    private final PartRepository partRepository;
+
+    @Inject
+    SupplierItemReader(
+            Databases databases,
+            CodeRevealService codeRevealService,
+            SerialIndex serials,
+            ReadModelQueries readModelQueries,
+            LotRepository lotRepository,
+            SupplyOriginService origins,
+            BlockedContentFinder.Factory blockedContentsFactory,
+            PartRepository partRepository) {
+        this.origins = origins;
+        this.databases = databases;
+        this.codeRevealService = codeRevealService;
+        this.serials = serials;
+        this.readModelQueries = readModelQueries;
+        this.lotRepository = lotRepository;
+        this.blockedContentsFactory = blockedContentsFactory;
+        this.partRepository = partRepository;
+    }
+
+    IssuedBatch batch(String ref) {
+        return codeRevealService.findBatch(ref).orElseThrow();
+    }
+
+    /** Bought goods that are sold on keep their maker's. */
+    String printedGtin(String ref) {
+        return databases
+                .readOnly(batch(ref).brand(), () -> serials.adoption(ref))
+                .map(SerialAdoption::gtin)
+                .orElse(batch(ref).gtin().value());
+    }
+
+    ItemSet held(BatchItems items) {
+        return ItemSet.of(
+                        items.batch(),
+                        databases.readOnly(
+                                batch(items.batch()).brand(),
+                                () -> blockedContentsFactory
+                                        .create(readModelQueries)
+                                        .own(
+                                                items.batch(),
+                                                new ItemStateRun.Span(
+                                                        items.ranges()
+                                                                .ranges()
+                                                                .getFirst()
+                                                                .first(),
+                                                        items.ranges().last()))
+                                        .held()))
+                .and(ItemSet.ofItems(List.of(items)));
+    }
+
+    /** Only with their makers' consent, and once their sale is final, which proves that the sender had them. */
+    SupplierLabelAdopter.ForeignLabels labels(OrganisationId customer, SuppliedItemMapping pairs) {
+        // the labels of bought goods are their first maker's, so each brand that had them logs the read
+        CodeRevealService.RevealedCodes codes = origins.withOriginals(pairs.ref()).stream()
+                .map(batch -> codeRevealService.openForCustomer(
+                        customer, batch.ref(), pairs.items().count()))
+                .toList()
+                .getFirst();
+        OrganisationId maker = batch(pairs.ref()).brand();
+        String gtin = printedGtin(pairs.ref());
+        return databases.inTransaction(maker, () -> {
+
+            // a random serial without a GTIN would open the stand-in's page on the customer's own domain
+            SerialListOptions form = serials.adoption(pairs.ref())
+                    .map(list -> new SerialListOptions(list.withGtin(), list.withGtin() && !list.guessable()))
+                    .orElse(new SerialListOptions(true, true));
+            return new SupplierLabelAdopter.ForeignLabels(
+                    pairs.standInRef(),
+                    gtin,
+                    form,
+                    IntStream.of(pairs.originals())
+                            .mapToObj(index -> codes.serial(index)
+                                    .map(PrintedSerial::text)
+                                    .orElseGet(() -> codes.code(index).value()))
+                            .toList());
+        });
+    }
+
+    /** In the order of the stand-ins. */
+    List<MakersData> data(SuppliedItemMapping pairs) {
+        return databases.inTransaction(batch(pairs.ref()).brand(), () -> {
+            List<MakersData> all = new ArrayList<>();
+            for (IndexRanges.Range range : pairs.items().ranges()) {
+                for (int first = range.first(); first <= range.last(); first += ITEMS_PER_QUERY_MAX) {
+                    all.addAll(data(pairs.ref(), first, Math.min(range.last(), first + ITEMS_PER_QUERY_MAX - 1)));
+                    partRepository.detachAll();
+                }
+            }
+            return all;
+        });
+    }
+
+    private List<MakersData> data(String ref, int first, int last) {
+        List<MakersData> all = new ArrayList<>();
+        for (ItemStateRun run : ItemStateRun.within(readModelQueries.runs(ref, first, last), first, last)) {
+            all.addAll(Collections.nCopies(
+                    run.count(),
+                    new MakersData(
+                            "", lotRepository.label(run.state().lot()).orElse(""), "", new MeasuredValues(Map.of()))));
+        }
+        for (PartRecordEntry stored : partRepository.records(ref, first, last)) {
+            if (!partRepository.isRefused(stored)) {
+                PartRecord open = PartRecord.read(stored.content(), Map.of()).record();
+                all.subList(Math.max(first, stored.first()) - first, Math.min(last, stored.last()) - first + 1)
+                        .replaceAll(plain -> new MakersData(
+                                open.serial(),
+                                open.lot().isEmpty() ? plain.lot() : open.lot(),
+                                open.certificate(),
+                                open.measured()));
+            }
+        }
+        return all;
+    }
+}

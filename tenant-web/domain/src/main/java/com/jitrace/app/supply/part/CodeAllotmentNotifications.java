@@ -1,0 +1,54 @@
+package com.jitrace.app.supply.part;
+
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.notification.NotificationRecipients;
+import com.jitrace.app.organisation.notification.Notifier;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.sync.projection.EntryCertifiedEvent;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+
+/** Notifies a supplier of codes that it may draw or download, and the manufacturer of those that it drew. */
+@ApplicationScoped
+class CodeAllotmentNotifications {
+
+    private final SupplierCodeBatchRepository supplierCodeBatchRepository;
+
+    @Inject
+    CodeAllotmentNotifications(SupplierCodeBatchRepository supplierCodeBatchRepository) {
+        this.supplierCodeBatchRepository = supplierCodeBatchRepository;
+    }
+
+    @Produces
+    DomainEventListener notifier(
+            NotificationCreator notificationCreator, ProductCatalogue productCatalogue, Databases databases) {
+        return new Notifier("part-code-notifications", notificationCreator)
+                .on(
+                        "entry.issue",
+                        EntryCertifiedEvent.class,
+                        (manufacturer, issue) ->
+                                databases
+                                        .readOnly(
+                                                manufacturer,
+                                                () -> supplierCodeBatchRepository.drawerOf(issue.subject()))
+                                        .stream()
+                                        .findFirst()
+                                        .map(supplier -> new NotificationRecipients.AtSupplier(supplier)
+                                                .get("part.ready", issue.subject(), "/console/supplies.xhtml")))
+                .on(
+                        CodesDrawnEvent.TYPE,
+                        CodesDrawnEvent.class,
+                        drawn -> NotificationRecipients.person(drawn.grantedBy())
+                                .get("part.drawn", drawn.supplierName() + " " + drawn.batch(), "/console/parts.xhtml"))
+                .on(
+                        CodesGrantedEvent.TYPE,
+                        CodesGrantedEvent.class,
+                        (manufacturer, granted) -> productCatalogue
+                                .find(manufacturer, granted.product())
+                                .map(product -> new NotificationRecipients.AtSupplier(granted.supplier())
+                                        .get("part.granted", product.name(), "/console/supplies.xhtml")));
+    }
+}

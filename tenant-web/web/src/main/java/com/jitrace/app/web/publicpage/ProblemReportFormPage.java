@@ -1,0 +1,174 @@
+package com.jitrace.app.web.publicpage;
+
+import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ReportKind;
+import com.jitrace.app.consumer.report.ReportStatus;
+import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.MinuteFormat;
+import com.jitrace.app.text.Texts;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The data of a report's form or status page in one language. */
+public final class ProblemReportFormPage {
+
+    private final ReportAddress address;
+    private final Texts text;
+    private @Nullable ReportKind kind;
+    private @Nullable ProblemReport report;
+    private List<String> faults = List.of();
+    private String details = "";
+    private String shop = "";
+    private String region = "";
+    private String city = "";
+    private CheckLocation proposed = CheckLocation.NONE;
+
+    ProblemReportFormPage(ReportAddress address, Language language) {
+        this.address = address;
+        this.text = Texts.in(language);
+    }
+
+    public record Choice(String id, String words) {}
+
+    void about(ReportKind kind) {
+        this.kind = kind;
+    }
+
+    void show(ProblemReport report) {
+        this.report = report;
+        this.kind = report.words().kind();
+    }
+
+    void refuse(List<String> codes) {
+        faults = codes.stream().map(text::say).toList();
+    }
+
+    /** Keeps the typed values in the form. */
+    void type(String details, String shop, String region, String city) {
+        this.details = details;
+        this.shop = shop;
+        this.region = region;
+        this.city = city;
+    }
+
+    /** Fills in the place that the consumer has compared on the item's page. */
+    void propose(CheckLocation location) {
+        proposed = location;
+        region = location.isEmpty() ? "" : AreaHierarchy.asTyped(location.region(), text.language());
+        city = location.division().isEmpty() ? "" : Regions.shortName(location.division(), text.language());
+    }
+
+    /** For the first step to hand on to the second. */
+    public CheckLocation proposed() {
+        return proposed;
+    }
+
+    /** 1: the kind of problem; 2: photos and place; 3: stored, with the question for contact data. */
+    public int step() {
+        return report != null ? 3 : kind != null ? 2 : 1;
+    }
+
+    public List<Choice> kinds() {
+        return Arrays.stream(ReportKind.values())
+                .map(one -> new Choice(one.name(), text.say("report.kind." + one)))
+                .toList();
+    }
+
+    public String kindId() {
+        return kind == null ? "" : kind.name();
+    }
+
+    public String kindWords() {
+        return kind == null ? "" : text.say("report.kind." + kind);
+    }
+
+    public List<String> faults() {
+        return faults;
+    }
+
+    public String reference() {
+        return report == null ? "" : report.reference();
+    }
+
+    public String status() {
+        return report == null ? "" : text.say("report.status." + report.status());
+    }
+
+    public String answer() {
+        return report == null ? "" : report.answer();
+    }
+
+    public String reportedAt() {
+        return report == null ? "" : MinuteFormat.of(report.reportedAt());
+    }
+
+    /** Whether the consumer can still leave contact data. */
+    public boolean isReachAsked() {
+        return report != null
+                && report.status() != ReportStatus.CLOSED
+                && report.contact().isEmpty();
+    }
+
+    /** Who has the stored report, as a sentence. */
+    public String keeper() {
+        return text.say(report == null || report.productId().isEmpty() ? "report.kept-by-operators" : "report.kept");
+    }
+
+    public boolean isErased() {
+        return report != null && report.isErased();
+    }
+
+    public boolean isReachable() {
+        return report != null && !report.contact().isEmpty();
+    }
+
+    public String details() {
+        return details;
+    }
+
+    public String shop() {
+        return shop;
+    }
+
+    public String region() {
+        return region;
+    }
+
+    public String city() {
+        return city;
+    }
+
+    public Texts text() {
+        return text;
+    }
+
+    public String language() {
+        return text.language().tag();
+    }
+
+    public String path() {
+        return address.path();
+    }
+
+    /** The address of this page, with the report's token if there is one. */
+    public String here() {
+        return address.token().isEmpty() ? address.path() : address.statusPath();
+    }
+
+    /** The address of the report PDF. */
+    public String paper() {
+        return address.paperPath();
+    }
+
+    public String code() {
+        return address.code().serial();
+    }
+
+    public String item() {
+        return address.code().path();
+    }
+}

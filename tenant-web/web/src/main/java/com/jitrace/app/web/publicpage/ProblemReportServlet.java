@@ -1,0 +1,230 @@
+package com.jitrace.app.web.publicpage;
+
+import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportService;
+import com.jitrace.app.consumer.report.ReportDescription;
+import com.jitrace.app.consumer.report.ReportKind;
+import com.jitrace.app.consumer.report.ReportedPlace;
+import com.jitrace.app.consumer.reportpdf.VerdictSnapshotService;
+import com.jitrace.app.limit.NoFreeSlotException;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.web.security.SecurityFilter;
+import com.jitrace.app.web.security.address.AnonymousRateLimits;
+import com.jitrace.app.web.security.address.ClientAddress;
+import jakarta.inject.Inject;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.annotation.MultipartConfig;
+import jakarta.servlet.annotation.WebServlet;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.servlet.http.Part;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Takes a consumer's report in three steps, without a script, cookie or account: the kind of problem; photos and place; contact data. The second
+ * step stores the report and leads to its status page, whose address has a secret token. The third step is on that page and optional.
+ */
+@WebServlet("/report/*")
+@MultipartConfig(
+        maxFileSize = ProblemReportServlet.PHOTO_BYTES_MAX,
+        maxRequestSize = 10L << 20,
+        fileSizeThreshold = 1 << 20)
+public class ProblemReportServlet extends HttpServlet {
+    static final int PHOTO_BYTES_MAX = 8 << 20;
+    private static final long serialVersionUID = 1L;
+    private static final int UNPROCESSABLE = 422;
+    private static final int TOO_MANY = 429;
+
+    private final transient ProblemReportService problemReportService;
+    private final transient VerdictSnapshotService verdictSnapshotService;
+    private final transient AnonymousRateLimits rateLimits;
+    private final transient ReportPdfServer papers;
+
+    @Inject
+    public ProblemReportServlet(
+            ProblemReportService problemReportService,
+            VerdictSnapshotService verdictSnapshotService,
+            AnonymousRateLimits rateLimits,
+            ReportPdfServer papers) {
+        this.problemReportService = problemReportService;
+        this.verdictSnapshotService = verdictSnapshotService;
+        this.rateLimits = rateLimits;
+        this.papers = papers;
+    }
+
+    @Override
+    protected void doGet(HttpServletRequest request, HttpServletResponse response)
+            throws ServletException, IOException {
+        Optional<ReportAddress> address = ReportAddress.ofPath(request.getRequestURI());
+        if (address.isEmpty()) {
+            response.sendError(HttpServletResponse.SC_NOT_FOUND);
+            return;
+        }
+        ProblemReportFormPage page = new ProblemReportFormPage(address.get(), ItemServlet.chosen(request));
+        if (address.get().paper()) {
+            ReportPdfServer.Answered answered = papers.answer(request, response, address.get());
+            if (answered == ReportPdfServer.Answered.HANDED_OUT) {
+                return;
+            } else if (answered == ReportPdfServer.Answered.LATER) {
+                page.refuse(List.of("paper.later"));
+            }
+        }
+        if (address.get().token().isEmpty()) {
+            ReportKind.named(text(request, "kind")).ifPresent(page::about);
+            page.propose(ItemPageParameters.locationIn(request::getParameter));
+        } else {
+            Optional<ProblemReport> report = problemReportService.find(
+                    address.get().subject(""), address.get().token());
+            if (report.isEmpty()) {
+                response.sendError(HttpServletResponse.SC_NOT_FOUND);
+                return;
+            }
+            page.show(report.get());
+        }
+        show(request, response, page);
+    }
+
+    @Override
+    protected void doPost(HttpServletRequest request, HttpServletResponse response)
+            throws ServletException, IOException {
+        Optional<ReportAddress> address = ReportAddress.ofPath(request.getRequestURI());
+        if (address.isEmpty() || address.get().paper()) {
+            response.sendError(HttpServletResponse.SC_NOT_FOUND);
+        } else if (address.get().token().isEmpty()) {
+            take(request, response, address.get());
+        } else if (!text(request, "erase").isEmpty()) {
+            erase(request, response, address.get());
+        } else {
+            reach(request, response, address.get());
+        }
+    }
+
+    private void take(HttpServletRequest request, HttpServletResponse response, ReportAddress address)
+            throws ServletException, IOException {
+        ProblemReportFormPage page = new ProblemReportFormPage(address, ItemServlet.chosen(request));
+        Optional<ReportKind> kind = ReportKind.named(text(request, "kind"));
+        if (kind.isEmpty()) {
+            page.refuse(List.of("report.choose-kind"));
+            response.setStatus(UNPROCESSABLE);
+            show(request, response, page);
+            return;
+        }
+        page.about(kind.get());
+        page.type(text(request, "details"), text(request, "shop"), text(request, "region"), text(request, "city"));
+        Optional<ReportedPlace> place = ReportedPlace.read(text(request, "region"), text(request, "city"));
+        if (place.isEmpty()) {
+            page.refuse(List.of("report.region-unknown"));
+            response.setStatus(UNPROCESSABLE);
+            show(request, response, page);
+            return;
+        }
+        long wait = rateLimits.report(ClientAddress.of(request));
+        if (wait > 0) {
+            page.refuse(List.of("report.wait"));
+            response.setStatus(TOO_MANY);
+            show(request, response, page);
+            return;
+        }
+        ReportDescription words = new ReportDescription(
+                kind.get(),
+                text(request, "details"),
+                text(request, "shop"),
+                place.get().region(),
+                place.get().city());
+        Language language = ItemServlet.chosen(request);
+        VerdictSnapshotService.Fixed fixed = verdictSnapshotService.fix(
+                address.code().gtin(),
+                address.code().serial(),
+                place.get().location(),
+                language,
+                ItemServlet.visit(request));
+        ProblemReportService.Outcome outcome;
+        try {
+            outcome = problemReportService.report(
+                    address.subject(fixed.seen()), words, photos(request), fixed.answered());
+        } catch (NoFreeSlotException busy) {
+            page.refuse(List.of("server.busy"));
+            response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
+            response.setHeader("Retry-After", String.valueOf(NoFreeSlotException.RETRY_AFTER_SECONDS));
+            show(request, response, page);
+            return;
+        }
+        if (outcome instanceof ProblemReportService.Reported kept) {
+            go(response, page, kept.token());
+        } else {
+            page.refuse(((ProblemReportService.NotReported) outcome).codes());
+            response.setStatus(UNPROCESSABLE);
+            show(request, response, page);
+        }
+    }
+
+    private void erase(HttpServletRequest request, HttpServletResponse response, ReportAddress address)
+            throws IOException {
+        if (problemReportService.erase(address.subject(""), address.token())) {
+            go(response, new ProblemReportFormPage(address, ItemServlet.chosen(request)), address.token());
+        } else {
+            response.sendError(HttpServletResponse.SC_NOT_FOUND);
+        }
+    }
+
+    private void reach(HttpServletRequest request, HttpServletResponse response, ReportAddress address)
+            throws ServletException, IOException {
+        ProblemReportFormPage page = new ProblemReportFormPage(address, ItemServlet.chosen(request));
+        if (problemReportService.reach(address.subject(""), address.token(), text(request, "contact"))) {
+            go(response, page, address.token());
+            return;
+        }
+        Optional<ProblemReport> report = problemReportService.find(address.subject(""), address.token());
+        if (report.isEmpty()) {
+            response.sendError(HttpServletResponse.SC_NOT_FOUND);
+            return;
+        }
+        page.show(report.get());
+        page.refuse(List.of("report.contact-bad"));
+        response.setStatus(UNPROCESSABLE);
+        show(request, response, page);
+    }
+
+    private static void go(HttpServletResponse response, ProblemReportFormPage page, String token) {
+        response.setStatus(HttpServletResponse.SC_SEE_OTHER);
+        response.setHeader("Location", page.path() + "/" + token + "?lang=" + page.language());
+    }
+
+    /** The photos, with one too many if there are more than a report can have. */
+    private static List<byte[]> photos(HttpServletRequest request) throws ServletException, IOException {
+        List<byte[]> photos = new ArrayList<>();
+        if (!String.valueOf(request.getContentType()).startsWith("multipart/")) {
+            return photos;
+        }
+        for (Part part : request.getParts()) {
+            if (photos.size() <= ProblemReportService.PHOTOS_MAX
+                    && part.getName().startsWith("photo")
+                    && part.getSize() > 0) {
+                try (InputStream in = part.getInputStream()) {
+                    photos.add(in.readNBytes(PHOTO_BYTES_MAX + 1));
+                }
+            }
+        }
+        return photos;
+    }
+
+    private static String text(HttpServletRequest request, String name) {
+        String value = request.getParameter(name);
+        return value == null ? "" : value.strip();
+    }
+
+    private static void show(HttpServletRequest request, HttpServletResponse response, ProblemReportFormPage page)
+            throws ServletException, IOException {
+        request.setAttribute("page", page);
+        request.setAttribute("tap", ItemPageParameters.tapIn(request::getParameter));
+        request.setAttribute("nonce", request.getAttribute(SecurityFilter.NONCE));
+        response.setHeader("Content-Language", page.language());
+        response.setHeader("Vary", "Accept-Language");
+        request.getRequestDispatcher("/WEB-INF/consumer/report.xhtml").forward(request, response);
+    }
+}

@@ -1,0 +1,78 @@
+package com.jitrace.app.web.rest.quality;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.quality.QualityClaimAnswerService;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+
+/** The quality notices that manufacturers sent to the signed-in supplier, and its answers. */
+@Path("claims")
+@Produces("application/json")
+@Consumes("application/json")
+@RequestScoped
+@Allowed({Role.SUPPLIER, Role.BRAND_ADMIN, Role.DISTRIBUTOR})
+public class QualityClaimsResource {
+    public record SupplierClaimReplyRequest(
+            @Schema(description = "False declines the claim")
+            boolean accepted,
+
+            @Schema(description = "Cause and measure, 1 to 1,000 characters")
+            String words) {}
+
+    @Inject
+    private QualityClaimAnswerService qualityClaimAnswerService;
+
+    @GET
+    @Operation(
+            operationId = "listSupplierClaims",
+            summary = "List the claims that a supplier received",
+            description = "The newest 500 of each manufacturer. Listing them does not mark them as read.")
+    public List<SupplierClaim> all() {
+        return qualityClaimAnswerService.all().stream().map(SupplierClaim::of).toList();
+    }
+
+    @POST
+    @Path("{id}/readings")
+    @Operation(
+            operationId = "readSupplierClaim",
+            summary = "Mark a claim as read",
+            description = "The manufacturer sees that it was read.")
+    public SupplierClaim read(@PathParam("id") String id) {
+        return qualityClaimAnswerService.read(id).map(SupplierClaim::of).orElseThrow(RequestValidation::notFound);
+    }
+
+    @POST
+    @Path("{id}/answers")
+    @Operation(
+            operationId = "answerSupplierClaim",
+            summary = "Accept or decline a claim",
+            description = "Once, and only until the manufacturer closes its notice.")
+    @APIResponse(responseCode = "204", description = "Answered")
+    public Response answer(@PathParam("id") String id, SupplierClaimReplyRequest request) {
+        QualityClaimAnswerService.Outcome outcome =
+                qualityClaimAnswerService.answer(id, request.accepted(), request.words());
+        if (outcome == QualityClaimAnswerService.Outcome.ANSWERED) {
+            return Response.noContent().build();
+        }
+        if (qualityClaimAnswerService.all().stream()
+                .noneMatch(claim -> claim.id().equals(id))) {
+            throw RequestValidation.notFound();
+        }
+        return RestResponses.refused(
+                "NOT_ANSWERED", "No answer was sent", List.of(RestResponses.Fault.of("", "quality.answer." + outcome)));
+    }
+}
