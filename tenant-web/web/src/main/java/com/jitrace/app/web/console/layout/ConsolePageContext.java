@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.primefaces.context.PrimeFacesContext;
 
 /** Provides every console page with texts, messages and data of the request. */
-@Named
+@Named("shell")
 @RequestScoped
 public class ConsolePageContext {
     private static final String NOTICE = "jitrace.notice";
